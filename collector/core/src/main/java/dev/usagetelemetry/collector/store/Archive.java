@@ -21,12 +21,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The messages of past days: packed once, read often, and removed when their time is up. */
+/**
+ * Manages the stored days of a data folder: packs each past day into Parquet files, hands the files
+ * to readers, and removes expired days.
+ */
 public final class Archive {
 
   private static final Logger LOG = LoggerFactory.getLogger(Archive.class);
 
-  /** How long another process may take to close a day that is over, and to pack it. */
+  /** How long to wait for another process to close and pack the DuckDB file of a past day. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
@@ -34,7 +37,7 @@ public final class Archive {
   private final DataFolder data;
   private final DamagedFiles damaged;
 
-  /** Products with messages but without a schema, each told once. */
+  /** The ids of products that have messages but no schema, so that each is logged only once. */
   private final Set<String> unknown = new HashSet<>();
 
   private ParquetWriter writer;
@@ -45,7 +48,7 @@ public final class Archive {
     this(data, products, System::nanoTime);
   }
 
-  /** The same with another clock for the hour that expiry waits. */
+  /** Creates an archive whose {@link Expiry} measures its one-hour delay with the given clock. */
   Archive(DataFolder data, Products products, LongSupplier nanoTime) {
     this.data = data;
     this.damaged = new DamagedFiles(data.scratch());
@@ -54,22 +57,25 @@ public final class Archive {
     this.expiry = new Expiry(data, nanoTime);
   }
 
-  /** Takes new schemas. */
+  /** Replaces the products, after their schemas were reloaded. */
   public synchronized void use(Products products) {
     writer = new ParquetWriter(data, products);
     copies = new OpenDayCopies(data, writer);
   }
 
-  /** Packs the days before today, and removes those that are older than {@code keep}. */
+  /** Packs the days before today into Parquet files, and removes days older than {@code keep}. */
   public void tidy(LocalDate today, Period keep) throws IOException {
     tidy(today, keep, new DayWriter(data));
   }
 
-  /** The same in a process that stores messages meanwhile. */
+  /**
+   * Packs past days and removes expired days while this process stores messages through {@code
+   * store}.
+   */
   synchronized void tidy(LocalDate today, Period keep, DayWriter store) throws IOException {
     var lock = data.filesLock().share();
     try (lock) {
-      // First, since a day that could never be packed has to go too.
+      // Expire before packing, because a day that always fails to pack must be removed too.
       expiry.remove(today, keep);
       for (var day : data.openDays()) {
         if (day.isBefore(today)) {
@@ -93,23 +99,25 @@ public final class Archive {
     }
   }
 
-  /** Makes a result from the files. */
+  /** Computes a result from the Parquet files of the archive. */
   public interface Reading<T> {
     /**
-     * Reads them.
+     * Computes the result.
      *
-     * @param files Parquet files of each product, oldest first
+     * @param files the Parquet files by product id, oldest first
      */
     T of(Map<String, List<Path>> files) throws SQLException;
   }
 
   /**
-   * Reads the files, with a temporary copy of each day that is not packed yet. A damaged day is
-   * left out, and {@link DataFolder#gaps} names it.
+   * Passes the Parquet files of all days to {@code reading}, using a temporary Parquet copy for
+   * each day that is not packed yet. A damaged day is left out, and {@link DataFolder#gaps} lists
+   * it.
    *
-   * @param today may be missing, if another process writes it
-   * @param store null if this process writes no day
-   * @throws DiskFull if there is no room for a copy. Figures without that day would look complete
+   * @param today the current day, which is left out if another process is writing its file
+   * @param store this process's writer, or null if this process stores no messages
+   * @throws DiskFull if there is no room for a copy, because figures without that day would look
+   * complete
    */
   public <T> T read(LocalDate today, @Nullable DayWriter store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
@@ -117,10 +125,10 @@ public final class Archive {
   }
 
   /**
-   * Reads the files like {@link #read(LocalDate, DayWriter, Reading)}.
+   * Passes the Parquet files to {@code reading}, like {@link #read(LocalDate, DayWriter, Reading)}.
    *
-   * @param withToday false for figures that show only the days that are over. Today's messages then
-   *     cost nothing
+   * @param withToday false to skip the cost of copying today's messages, for figures that show only
+   * past days
    */
   public synchronized <T> T read(
       LocalDate today, boolean withToday, @Nullable DayWriter store, Reading<T> reading)
@@ -181,10 +189,11 @@ public final class Archive {
   }
 
   /**
-   * Waits while another process has the file of a day that is over. A page without it would look
-   * complete.
+   * Opens the DuckDB file of a day for reading. If another process holds the file of a past day,
+   * waits for it, because a page without that day would look complete.
    *
-   * @return null if the day is packed meanwhile, or still being written and not over
+   * @return null if the day was packed in the meantime, or if it is not over and another process is
+   * writing it
    */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {
@@ -213,7 +222,10 @@ public final class Archive {
     return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
   }
 
-  /** The copy of an open day has the rows of that day's packed file too. */
+  /**
+   * Adds the packed Parquet files to the temporary copies of unpacked days. A packed file is
+   * skipped if its day has a copy, because the copy already includes its rows.
+   */
   private Map<String, List<Path>> withPacked(Map<String, List<Path>> open) throws IOException {
     var files = new TreeMap<>(open);
     for (var product : data.products()) {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tidies the archive while a collector runs: at its start, every ten minutes, and as soon as a day
- * is over, so that a page that is made in the night has it.
+ * Packs past days and removes expired days in the background: at the collector's start, every ten
+ * minutes, and right after midnight UTC, so that a page made at night includes the day before.
  */
 public final class ArchiveMaintenance {
 
@@ -21,14 +21,17 @@ public final class ArchiveMaintenance {
 
   private ArchiveMaintenance() {}
 
-  /** Begins, on a thread that ends with the process. */
+  /** Starts the maintenance on a daemon thread. */
   public static void start(Archive archive, DayWriter store, Period keep) {
     var thread = new Thread(() -> tidy(archive, store, keep), "tidying");
     thread.setDaemon(true);
     thread.start();
   }
 
-  /** A second after midnight, the last messages of a day are on disk. */
+  /**
+   * Returns how long to sleep before the next run: the usual interval, or until one second after
+   * midnight if that is sooner. By then, the day's last messages are on disk.
+   */
   static Duration pause(Instant now) {
     var midnight = now.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS);
     var untilItIsClosed = Duration.between(now, midnight.plusSeconds(1));

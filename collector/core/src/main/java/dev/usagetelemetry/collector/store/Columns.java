@@ -8,10 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Turns a message into a row, with one flat column for each name and type that the day has. */
+/**
+ * Builds the SQL that turns a JSON message into a flat row, with one column for each combination of
+ * field name and type in the day's messages.
+ */
 final class Columns {
 
-  /** Whole seconds: the fraction differs in each message and means nothing. */
+  /**
+   * SQL that converts a time span such as {@code 1.02:03:04.5} (days, hours, minutes, seconds) to
+   * whole seconds. The fraction is dropped, because it differs in each message and means nothing.
+   */
   private static final String SECONDS =
       "CASE WHEN %1$s IS NULL THEN NULL ELSE"
           + " coalesce(TRY_CAST(regexp_extract(%1$s, '^(\\d+)\\.\\d+:', 1) AS BIGINT), 0) * 86400"
@@ -24,7 +30,10 @@ final class Columns {
   private final Transforms transforms = new Transforms();
   private final Map<StoredColumn, String> values = new LinkedHashMap<>();
 
-  /** For each tally or list, whether a missing token means "none". All its tokens share that. */
+  /**
+   * Maps an SQL condition to its column alias. Each condition says whether a tally or list is
+   * complete, so that a token missing from it means "none". It is computed once for all tokens.
+   */
   private final Map<String, String> conditions = new LinkedHashMap<>();
 
   private final String unknown;
@@ -47,7 +56,11 @@ final class Columns {
     return values.size();
   }
 
-  /** The query that {@link #select} reads, from one of {@link MergedMessages}. */
+  /**
+   * Returns a query that parses the JSON bodies, for the columns of {@link #select} to read from.
+   *
+   * @param messages a query from {@link MergedMessages#of}
+   */
   String parsed(String messages) {
     var shared = new StringBuilder();
     conditions.forEach((sql, name) -> shared.append(", ").append(sql).append(" AS ").append(name));
@@ -62,9 +75,10 @@ final class Columns {
   }
 
   /**
-   * The columns of a row.
+   * Returns the select list of a flat row, as SQL.
    *
-   * @param named by a file whose rows are added to these
+   * @param named the column names of an existing Parquet file whose rows will be merged with these
+   * rows. The same columns keep the same names
    */
   String select(Map<StoredColumn, String> named) {
     var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -85,7 +99,7 @@ final class Columns {
   private void add(Shape parent) {
     for (var place : parent.places()) {
       for (var kind : place.kinds()) {
-        // The id of the node names the row.
+        // The node's id gets no column of its own, because it is the row's key, "node".
         if (kind != Kind.ID || !place.path().equals(List.of("cluster", "nodeId"))) {
           values.merge(
               StoredColumn.of(place.path(), kind),
@@ -116,13 +130,15 @@ final class Columns {
     return kind == Kind.TIME_SPAN ? SECONDS.formatted(value) : value;
   }
 
-  /** What is stored for a token that is missing from its tally or list. */
+  /** Returns the SQL literal that is stored for a token that is missing from its tally or list. */
   static String none(Kind kind) {
     return kind == Kind.SIZE ? "0" : DuckDb.quoteLiteral(SchemaField.NONE);
   }
 
   /**
-   * An empty tally or list says "none of these", unlike a missing one or one that has lost a token.
+   * Returns the alias of a condition that is true if a message has the tally or list {@code key},
+   * and the intake dropped no token from it. Only then does a missing token mean "none" rather than
+   * "unknown".
    */
   private String isWhole(String key, Kind kind) {
     var sql =
@@ -139,7 +155,7 @@ final class Columns {
         .formatted(transforms.value(path, JSON), DuckDb.quoteLiteral("^" + pattern));
   }
 
-  /** How the JSON of a value begins. */
+  /** Returns a regular expression for the start of the JSON text of a value of this kind. */
   private static String beginning(Kind kind) {
     return switch (kind) {
       case SIZE -> "[-0-9]";

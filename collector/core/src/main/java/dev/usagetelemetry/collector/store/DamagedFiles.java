@@ -14,27 +14,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The packed days that cannot be read. Nobody looks for them until a reading has failed, and a file
- * that is restored counts again.
+ * Keeps track of Parquet files that cannot be read. Files are checked only after a query has
+ * failed, and a file that has been restored is used again.
  */
 final class DamagedFiles {
   private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
 
-  /** Failures of a query or of the machine, which say nothing about a file. */
+  /** Matches DuckDB errors that are caused by the query or the machine, not by a damaged file. */
   private static final Pattern NO_DAMAGE =
       Pattern.compile(
           "(Parser|Binder|Catalog|Permission|Out of Memory|INTERRUPT) Error|Too many open files");
 
   private final Path spill;
 
-  /** Those that were named in the log, and have been damaged ever since. */
+  /** The files that were logged as damaged and are still damaged. */
   private final Set<Path> known = new HashSet<>();
 
   DamagedFiles(Path spill) {
     this.spill = spill;
   }
 
-  /** Whether a damaged file may have caused a failure. */
+  /** Returns whether a damaged file could be the cause of this failure. */
   static boolean mayExplain(Throwable failure) {
     var cause = failure.getCause();
     return failure instanceof SQLException
@@ -42,7 +42,7 @@ final class DamagedFiles {
         : cause != null && mayExplain(cause);
   }
 
-  /** Reads all values of a file. */
+  /** Returns whether a Parquet file is readable, by hashing every value in it. */
   static boolean isIntact(Connection connection, Path file) throws SQLException {
     try {
       Rows.of(connection, "SELECT max(hash(*COLUMNS(*))) FROM " + DuckDb.messages(List.of(file)));
@@ -55,7 +55,7 @@ final class DamagedFiles {
     }
   }
 
-  /** Looks for damage, and says whether it has found any. */
+  /** Checks all files, logs each newly damaged file, and returns whether it found any. */
   boolean find(Map<String, List<Path>> files) throws SQLException {
     var before = known.size();
     try (var connection = DuckDb.inMemory(spill)) {
@@ -71,7 +71,8 @@ final class DamagedFiles {
   }
 
   /**
-   * The files that are not known to be damaged. A product may have none left, and is then left out.
+   * Returns the files without those known to be damaged, after checking whether any was restored. A
+   * product with no file left is omitted.
    */
   Map<String, List<Path>> without(Map<String, List<Path>> files) throws SQLException {
     for (var file : List.copyOf(known)) {

@@ -6,12 +6,13 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /**
- * Finds a selection in a log that no collector reads, and overwrites only that. The log has its
- * messages as plain text, and may be the only copy of the others.
+ * Erases selected data from a damaged DuckDB write-ahead log, which holds messages as plain text.
+ * Only the selected bytes are overwritten, because the log may be the only copy of the other
+ * messages.
  */
 final class DamagedLog {
 
-  /** A JSON object with sections, between bytes that may be anything. */
+  /** Matches a JSON object with at most one level of nested objects, amid binary data. */
   private static final Pattern OBJECT =
       Pattern.compile("\\{\"(?:[^{}\\x00-\\x1f]++|\\{[^{}\\x00-\\x1f]*+\\})*+\\}");
 
@@ -25,7 +26,11 @@ final class DamagedLog {
     this.hasProduct = hasProduct;
   }
 
-  /** The bytes of a log, each as one character, without the selection. */
+  /**
+   * Returns the log with the selected data overwritten by zero bytes.
+   *
+   * @param log the bytes of the write-ahead log, one character for each byte
+   */
   static String without(Selection selection, String log) {
     var eraser = new DamagedLog(selection, log.contains(selection.product()));
     var rest = new StringBuilder();
@@ -48,7 +53,11 @@ final class DamagedLog {
     }
   }
 
-  /** The log does not tell which of its products a message is of. */
+  /**
+   * Returns a message with its selected data blanked, at the same length. The log does not show
+   * which product a message belongs to, so the message is taken to be the selected product's if
+   * that product's id occurs anywhere in the log.
+   */
   private String message(String text) {
     if (!hasProduct
         || !selection.matches(new StoredMessage(selection.product(), new UUID(0, 0), text))) {
@@ -63,7 +72,10 @@ final class DamagedLog {
     return kept + "\0".repeat(text.length() - kept.length());
   }
 
-  /** A part of a message goes if it has a value or a key that is to be deleted. */
+  /**
+   * Blanks each run of printable characters that contains a selected value or key. Such a run may
+   * be the remains of a torn message.
+   */
   private String fragments(String bytes) {
     var signs = selection.signs();
     return TEXT.matcher(bytes)

@@ -17,12 +17,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files in the folder of {@code --data}: {@code 2026-11-27.duckdb} is the current day or one
- * that is not packed yet, {@code kafka/2026-11-26.parquet} is a past day.
+ * Knows the layout of the {@code --data} folder. An "open day" such as {@code 2026-11-27.duckdb}
+ * holds the messages of today, or of a day that is not packed yet. A "packed day" such as {@code
+ * kafka/2026-11-26.parquet} holds one product's messages of a past day.
  */
 public final class DataFolder {
 
-  /** What follows the name of a file that was damaged and set aside. */
+  /** The suffix that is appended to the name of a damaged file when it is set aside. */
   static final String DAMAGED = ".damaged";
 
   private static final Pattern OPEN_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb");
@@ -40,7 +41,10 @@ public final class DataFolder {
   private static final String SUMMARIES = ".summaries";
   private static final Pattern SUMMARY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.json");
 
-  /** A volume may have other folders, such as lost+found, which only root may read. */
+  /**
+   * Matches the name of a product's folder. It excludes other folders of a volume, such as
+   * lost+found, which only root may read.
+   */
   private static final Pattern PRODUCT = Pattern.compile("[a-z0-9][a-z0-9-]*");
 
   private final Path root;
@@ -58,7 +62,7 @@ public final class DataFolder {
     this.writingLock = new FolderLock(root.resolve(SCRATCH).resolve(WRITING_LOCK));
   }
 
-  /** Opens this folder, or creates it. */
+  /** Opens a data folder for writing, and creates the folder and its lock files if necessary. */
   public static DataFolder in(Path folder) throws IOException {
     var root = Files.createDirectories(folder).toAbsolutePath();
     var shared = root.resolve(SCRATCH);
@@ -69,23 +73,25 @@ public final class DataFolder {
       try {
         Ownership.makeReadable(Files.createFile(shared.resolve(lock)), root);
       } catch (FileAlreadyExistsException usual) {
-        // Another process has made it.
+        // The lock file exists from an earlier start or from another process.
       }
     }
     return new DataFolder(root, Scratch.among(shared));
   }
 
-  /** Opens a folder that this process only reads, and in which it changes nothing. */
+  /** Opens a data folder for reading only. This process will change nothing in it. */
   public static DataFolder toRead(Path folder) {
     return new DataFolder(folder.toAbsolutePath(), null);
   }
 
-  /** Whether it was opened with {@link #toRead}. */
   public boolean isReadOnly() {
     return isReadOnly;
   }
 
-  /** For files that DuckDB writes when memory is short, and for incomplete files. */
+  /**
+   * Returns this process's temporary folder, for DuckDB's spill files and for files that are still
+   * being written.
+   */
   public synchronized Path scratch() {
     if (temporary == null) {
       temporary = Scratch.ofAReader(root.resolve(SCRATCH));
@@ -98,45 +104,63 @@ public final class DataFolder {
   }
 
   /**
-   * Shared while files are read or packed, so that nothing is derived from what is being deleted.
+   * Returns the lock that readers and packers share and that a deletion holds exclusively, so that
+   * no copy or summary is made from data that is being deleted.
    */
   FolderLock filesLock() {
     return filesLock;
   }
 
-  /** Shared while a day is opened for writing. A writer closes its day while a deletion has it. */
+  /**
+   * Returns the lock that a writer shares while it opens a day's DuckDB file. While a deletion
+   * holds the lock exclusively, writers close their file.
+   */
   FolderLock writingLock() {
     return writingLock;
   }
 
-  /** A file that each deletion replaces. */
+  /**
+   * Returns the marker file that each deletion replaces, so that a running collector can notice the
+   * deletion.
+   */
   public Path deletionMark() {
     return root.resolve(SCRATCH).resolve("last-deletion");
   }
 
-  /** The list of the fields that are deleted for good; it may not exist. */
+  /** Returns the path of the list of permanently deleted fields. The file may not exist. */
   public Path deletedFields() {
     return root.resolve("deleted-fields.txt");
   }
 
-  /** The list of the deletions that a replay of the topic must not undo; it may not exist. */
+  /**
+   * Returns the path of the list of deleted messages, which must not be stored again when the Kafka
+   * topic is replayed. The file may not exist.
+   */
   Path deletedMessages() {
     return root.resolve("deleted-messages.txt");
   }
 
-  /** How far the packed days reach in the topic; it may not exist. */
+  /**
+   * Returns the path of the file with the Kafka offsets up to which messages have been packed into
+   * Parquet files. The file may not exist.
+   */
   Path topicPosition() {
     return root.resolve("topic-position.txt");
   }
 
-  /** Writes a list so that a crash leaves the old one or the new one. It has no messages. */
+  /**
+   * Replaces a text file atomically, so that a crash leaves either the old or the new content. The
+   * file is readable by all users, so it must not contain messages.
+   */
   void replace(Path list, Collection<String> lines) throws IOException {
     var complete = Files.write(scratch().resolve(list.getFileName()), lines);
     Ownership.makeReadable(complete, root);
     DurableFile.move(complete, list);
   }
 
-  /** The lines of a list, without comments; none if it does not exist. */
+  /**
+   * Reads the lines of a text file, without blank lines and comments. A missing file has no lines.
+   */
   static List<String> lines(Path list) throws IOException {
     return Files.notExists(list)
         ? List.of()
@@ -159,15 +183,17 @@ public final class DataFolder {
     return root.resolve(product).resolve("schemas");
   }
 
-  /** Notes the days that are not packed, and that the current reading could not open. */
+  /**
+   * Records the unpacked days whose DuckDB file the current read could not open, for {@link #gaps}.
+   */
   void skipped(List<LocalDate> days) {
     skipped = List.copyOf(days);
   }
 
   /**
-   * The days of which messages are stored, but cannot be read, in order.
+   * Returns the days whose messages were stored but cannot be read, in ascending order.
    *
-   * @param read the files of the product that {@link Archive#read} gives
+   * @param read the product's readable files, as {@link Archive#read} passes them
    */
   public List<LocalDate> gaps(String product, List<Path> read) throws IOException {
     var gaps = new TreeSet<>(packedDays(product));
@@ -186,12 +212,12 @@ public final class DataFolder {
     return List.copyOf(days.tailSet(today, false));
   }
 
-  /** What was computed from a packed day. It can be computed again. */
+  /** Returns the path of the cached query results for a packed day. They can be recomputed. */
   Path summary(String product, LocalDate day) {
     return root.resolve(SUMMARIES).resolve(product).resolve(day + ".json");
   }
 
-  /** Removes the summaries of days that have expired, or that somebody has removed. */
+  /** Removes each cached summary whose day's Parquet file has expired or was removed. */
   void removeOrphanedSummaries() throws IOException {
     for (var folder : list(root.resolve(SUMMARIES))) {
       var product = String.valueOf(folder.getFileName());
@@ -203,7 +229,10 @@ public final class DataFolder {
     }
   }
 
-  /** Removes what running collectors have copied from open days. They copy the days again. */
+  /**
+   * Removes the temporary Parquet copies of unpacked days from the scratch folders of all
+   * processes. A running collector makes its copies again when it needs them.
+   */
   void removeCopies() throws IOException {
     for (var process : list(root.resolve(SCRATCH))) {
       if (Files.isDirectory(process.resolve(OpenDayCopies.FOLDER))) {
@@ -212,7 +241,7 @@ public final class DataFolder {
     }
   }
 
-  /** Removes all summaries of some products. */
+  /** Removes all cached summaries of the products whose id matches. */
   void removeSummaries(Predicate<String> products) throws IOException {
     for (var folder : list(root.resolve(SUMMARIES))) {
       if (products.test(String.valueOf(folder.getFileName()))) {
@@ -222,8 +251,8 @@ public final class DataFolder {
   }
 
   /**
-   * What crashes and copies have left of some days, and no collector reads: damaged files, and logs
-   * without their file.
+   * Returns the files of the matching days that a crash or a copy left behind and that no collector
+   * reads: damaged files, unfinished repairs, and write-ahead logs without their DuckDB file.
    */
   List<Path> leftovers(Predicate<LocalDate> days) throws IOException {
     return list(root).stream()
@@ -240,14 +269,16 @@ public final class DataFolder {
         .toList();
   }
 
-  /** Removes the file of a day that is packed. */
+  /**
+   * Removes a day's DuckDB file and its write-ahead log, after the day was packed or has expired.
+   */
   void removeOpenDay(LocalDate day) throws IOException {
-    // The log first: DuckDB would read a leftover log into an empty file.
+    // Remove the write-ahead log first: DuckDB would replay a leftover log into a new, empty file.
     Files.deleteIfExists(Path.of(openDay(day) + ".wal"));
     Files.deleteIfExists(openDay(day));
   }
 
-  /** Removes all that is left of a day whose time is up. */
+  /** Removes the DuckDB file, the damaged files and the Parquet files of an expired day. */
   void removeDay(LocalDate day) throws IOException {
     removeOpenDay(day);
     for (var file : list(root)) {
@@ -261,12 +292,12 @@ public final class DataFolder {
     }
   }
 
-  /** Whether anything is stored here, or was until a deletion. */
+  /** Returns whether the folder has any stored day, or has had data deleted from it. */
   public boolean hasDays() throws IOException {
     return !days().isEmpty() || Files.exists(deletionMark());
   }
 
-  /** The days of which any file is here. */
+  /** Returns all days that have a packed, an unpacked or a damaged file. */
   NavigableSet<LocalDate> days() throws IOException {
     var days = packedDays();
     days.addAll(openDays());
@@ -274,7 +305,7 @@ public final class DataFolder {
     return days;
   }
 
-  /** The days that are packed for any product. */
+  /** Returns the days for which at least one product has a Parquet file. */
   NavigableSet<LocalDate> packedDays() throws IOException {
     var days = new TreeSet<LocalDate>();
     for (var product : products()) {
@@ -283,22 +314,22 @@ public final class DataFolder {
     return days;
   }
 
-  /** Days that have not been packed, in order. */
+  /** Returns the days that have a DuckDB file because they are not packed yet, oldest first. */
   List<LocalDate> openDays() throws IOException {
     return days(root, OPEN_DAY);
   }
 
-  /** Days of which a damaged file was set aside. */
+  /** Returns the days for which a damaged file was set aside under another name. */
   List<LocalDate> damagedDays() throws IOException {
     return days(root, DAMAGED_DAY);
   }
 
-  /** Days of a product that are packed, in order. */
+  /** Returns the days for which the product has a Parquet file, oldest first. */
   List<LocalDate> packedDays(String product) throws IOException {
     return days(root.resolve(product), PACKED_DAY);
   }
 
-  /** Products that have packed days or kept schemas. */
+  /** Returns the ids of the products that have a subfolder, for Parquet files or schema copies. */
   List<String> products() throws IOException {
     var products = new ArrayList<String>();
     for (var path : list(root)) {

@@ -11,15 +11,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Opens the DuckDB file of a day. A machine that fails may leave a log that was not written to its
- * end, and DuckDB refuses the whole log then. So this leaves out the damaged part: no sender got a
- * 204 for it. A copy of what was damaged stays beside the file.
+ * Opens the DuckDB file of a day, and recovers it from damage.
+ *
+ * <p>A machine crash can leave a half-written entry in the write-ahead log, and DuckDB then refuses
+ * the whole log. This class cuts that entry out, which is safe because no sender got a 204 for it.
+ * A copy of the damaged log stays beside the file.
  */
 public final class DayFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(DayFile.class);
 
-  /** DuckDB names the place where its log stops making sense. */
+  /** Matches DuckDB's error for a damaged write-ahead log entry, and captures its byte position. */
   private static final Pattern DAMAGED_ENTRY =
       Pattern.compile("WAL file: entry (?:size exceeded .*)?at byte position (\\d+)");
 
@@ -27,17 +29,26 @@ public final class DayFile {
       Pattern.compile(
           "not a valid DuckDB database file|Corrupt database file|replaying WAL.*does not exist");
 
-  /** The file already has what its log begins with: the log is left from an earlier copy. */
+  /**
+   * Matches DuckDB's error for a write-ahead log whose content is already in the database file.
+   * Such a log is left over from an earlier copy of the folder.
+   */
   private static final Pattern STALE_LOG = Pattern.compile("replaying WAL.*already exists");
 
-  /** The first is Unix's. Windows says the second if it knows the other process. */
+  /**
+   * Matches the errors for a file that another process has open. The first phrase is from Unix, and
+   * the others are from Windows, which uses the second if it knows the other process.
+   */
   private static final Pattern IN_USE =
       Pattern.compile(
           "Could not set lock|File is already open in|used by another process|Sharing violation");
 
   private DayFile() {}
 
-  /** Opens a file, or creates it. A file that cannot be repaired is set aside for a new one. */
+  /**
+   * Opens or creates a DuckDB file for writing. A file that is beyond repair is renamed, and a new
+   * file is created in its place.
+   */
   static DuckDBConnection open(Path file, Path spill) throws SQLException {
     while (true) {
       try {
@@ -50,19 +61,23 @@ public final class DayFile {
     }
   }
 
-  /** Opens a file for writing, and repairs its log if necessary. */
+  /** Opens a DuckDB file for writing, and repairs its write-ahead log if necessary. */
   static DuckDBConnection write(Path file, Path spill) throws SQLException {
     return repairing(file, Level.WARN, () -> DuckDb.file(file, spill));
   }
 
   /**
-   * Opens a file only for reading, but repairs its log if necessary. It is for the folder's writer.
+   * Opens a DuckDB file read-only, after repairing its write-ahead log in place if necessary. Only
+   * the process that writes the data folder may call this.
    */
   static DuckDBConnection repairAndRead(Path file, Path spill) throws SQLException {
     return repairing(file, Level.WARN, () -> DuckDb.readOnly(file, spill));
   }
 
-  /** Opens a file only for reading, and changes nothing: a damaged log is repaired in a copy. */
+  /**
+   * Opens a DuckDB file read-only and changes nothing. A damaged write-ahead log is repaired in a
+   * temporary copy.
+   */
   static DuckDBConnection read(Path file, Path spill) throws SQLException {
     try {
       return DuckDb.readOnly(file, spill);
@@ -87,7 +102,8 @@ public final class DayFile {
       LOG.warn("{} is damaged. The rest of it is read, and it stays as it is", log(file));
       return repairing(copy, Level.DEBUG, () -> DuckDb.readOnly(copy, spill));
     } finally {
-      // Unix lets DuckDB read on. On Windows, the copy goes with the scratch folder.
+      // On Unix, DuckDB can go on reading the deleted copy. On Windows, the removal fails, and the
+      // copy is removed later with the scratch folder.
       Scratch.removeIfPossible(folder);
     }
   }
@@ -109,17 +125,17 @@ public final class DayFile {
     }
   }
 
-  /** DuckDB's log of a file. */
+  /** Returns the path of a DuckDB file's write-ahead log. */
   static Path log(Path file) {
     return Path.of(file + ".wal");
   }
 
-  /** Whether a file could not be opened because another process has it. */
+  /** Returns whether opening a DuckDB file failed because another process has it open. */
   public static boolean isInUse(SQLException failure) {
     return IN_USE.matcher(String.valueOf(failure.getMessage())).find();
   }
 
-  /** Whether a file could not be opened because it is beyond repair. */
+  /** Returns whether opening a DuckDB file failed because the file is beyond repair. */
   static boolean isDamaged(SQLException failure) {
     return DAMAGED_FILE.matcher(String.valueOf(failure.getMessage())).find();
   }
@@ -148,7 +164,10 @@ public final class DayFile {
     }
   }
 
-  /** Writes a whole file with the owner of a log, or nothing, as on a full disk. */
+  /**
+   * Writes {@code bytes} to {@code to} atomically, with the owner and permissions of {@code log}.
+   * If writing fails, as on a full disk, no partial file stays.
+   */
   private static void writeBeside(Path log, byte[] bytes, Path to) throws IOException {
     var incomplete = Path.of(log + ".new");
     try {
@@ -172,7 +191,10 @@ public final class DayFile {
     }
   }
 
-  /** Renames a file that the failure shows to be damaged, and returns whether it has done so. */
+  /**
+   * Renames a DuckDB file to {@code *.damaged} if the failure shows that it is beyond repair, and
+   * returns whether the file was renamed.
+   */
   static boolean isSetAside(Path file, SQLException failure) {
     if (!isDamaged(failure)) {
       return false;
@@ -197,7 +219,10 @@ public final class DayFile {
     return Path.of(file + DataFolder.DAMAGED);
   }
 
-  /** A day may be damaged more than once. */
+  /**
+   * Returns {@code name}, with a number appended if such a file exists, because the same day can be
+   * damaged more than once.
+   */
   private static Path unused(Path name) {
     var unused = name;
     for (var number = 2; Files.exists(unused); number++) {

@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.time.Period;
 import java.util.List;
 
-/** Stores messages of any day in a folder on this machine, and keeps every day, however old. */
+/** A {@link DayStore} that writes to a local data folder and lets no day expire. */
 public final class DayFiles implements DayStore {
 
   private final DayWriter writer;
@@ -18,7 +18,6 @@ public final class DayFiles implements DayStore {
     this.archive = archive;
   }
 
-  /** Opens no file yet. */
   public static DayFiles withoutExpiry(DataFolder data, Products products) {
     return new DayFiles(new DayWriter(data), new Archive(data, products));
   }
@@ -35,7 +34,10 @@ public final class DayFiles implements DayStore {
     }
   }
 
-  /** Packs the days before this one. Late messages are packed with the next day. */
+  /**
+   * Packs all days before {@code day} into Parquet files. Messages that arrive later for those days
+   * are packed by the next call.
+   */
   @Override
   public void begin(LocalDate day) throws IOException {
     writer.close();

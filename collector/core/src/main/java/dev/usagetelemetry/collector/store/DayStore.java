@@ -5,18 +5,22 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Stores messages of any day. Those of one node are merged by the {@link MergeRule}. */
+/**
+ * Stores messages under a day that the caller chooses. Messages of the same node and day are merged
+ * by the {@link MergeRule}.
+ */
 public interface DayStore extends AutoCloseable {
 
   /**
-   * Stores messages of one day. All of them are safe when it returns; if it fails, some may be.
+   * Stores messages of one day. When the call returns, all are durable. If it throws, some may have
+   * been stored.
    *
-   * @throws NotStored if it may succeed later
+   * @throws NotStored if a retry may succeed
    */
   void store(LocalDate day, List<StoredMessage> messages)
       throws NotStored, IOException, SQLException, InterruptedException;
 
-  /** A day has begun, so those before it are over. */
+  /** Notifies the store that {@code day} has begun, so that all earlier days are over. */
   void begin(LocalDate day) throws IOException, SQLException;
 
   @Override

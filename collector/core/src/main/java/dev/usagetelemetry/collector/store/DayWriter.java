@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one day of a folder that this process has open for writing. DuckDB refuses to open a file in
- * two ways at once, so the page and the packing of this process ask here too.
+ * Owns the one DuckDB file of a day that this process has open for writing. DuckDB refuses to open
+ * a file in two modes at once, so the code in this process that reads or packs days also goes
+ * through this class.
  */
 public final class DayWriter implements AutoCloseable {
 
@@ -26,12 +27,14 @@ public final class DayWriter implements AutoCloseable {
     this.data = data;
   }
 
-  /** Writes to a day. */
   interface Write {
     void to(OpenDay day) throws SQLException;
   }
 
-  /** Opens a day if necessary, and writes to it. After a failure, DuckDB needs a new connection. */
+  /**
+   * Opens the day's DuckDB file if necessary, and runs {@code write} on it. A failure closes the
+   * file, because DuckDB then needs a new connection.
+   */
   synchronized void write(LocalDate day, Write write) throws SQLException {
     if (day.equals(reserved)) {
       throw new SQLException(day + " is being packed");
@@ -48,7 +51,10 @@ public final class DayWriter implements AutoCloseable {
     }
   }
 
-  /** Closes the open day if somebody has removed or replaced its file, and says whether it has. */
+  /**
+   * Returns whether somebody has removed or replaced the open DuckDB file. If so, logs a warning
+   * and closes the file.
+   */
   synchronized boolean hasLostItsFile() {
     if (open == null || open.isInPlace()) {
       return false;
@@ -64,19 +70,22 @@ public final class DayWriter implements AutoCloseable {
     return open != null && open.day().equals(day);
   }
 
-  /** Opens a day for a reader in this process. */
+  /** Returns a connection to a day's DuckDB file, for a reader in this process. */
   synchronized Connection connect(LocalDate day, LocalDate today) throws SQLException {
     if (isOpen(day)) {
       return requireNonNull(open).newConnection();
     }
-    // A message may need today's file at any moment, and a connection for reading would keep it
-    // out.
+    // Today's file is opened in write mode even for a reader: a message may arrive at any moment,
+    // and a read-only connection would keep it from being stored.
     return day.isBefore(today)
         ? DayFile.read(data.openDay(day), data.scratch())
         : DayFile.write(data.openDay(day), data.scratch());
   }
 
-  /** Keeps messages out of a day while it is packed, since its file is removed afterward. */
+  /**
+   * Blocks writes to a day until the result is closed. Packing needs that, because it removes the
+   * day's DuckDB file afterward.
+   */
   synchronized Closeable reserve(LocalDate day) {
     if (isOpen(day)) {
       close();
@@ -89,14 +98,17 @@ public final class DayWriter implements AutoCloseable {
     reserved = null;
   }
 
-  /** Other processes can read a day only when it is closed, and no message may come at night. */
+  /**
+   * Closes the open DuckDB file unless it is today's. Other processes can read a day only after it
+   * is closed, and on a quiet night no new message would cause that.
+   */
   synchronized void closeUnless(LocalDate today) {
     if (!isOpen(today)) {
       close();
     }
   }
 
-  /** Closes the open day. The next write opens one again. */
+  /** Closes the open DuckDB file, if any. The next write opens a file again. */
   @Override
   public synchronized void close() {
     var current = open;

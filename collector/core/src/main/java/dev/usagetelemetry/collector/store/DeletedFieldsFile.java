@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The file with a line such as {@code kafka configuration.insecure} for each field that is deleted
- * for good.
+ * Reads and writes {@code deleted-fields.txt}, which has a line such as {@code kafka
+ * configuration.insecure} (product and field) for each permanently deleted field.
  */
 final class DeletedFieldsFile {
   private DeletedFieldsFile() {}
 
-  /** The fields by the id of their product. */
+  /** Reads the deleted fields, by product id. */
   static Map<String, DeletedFields> read(DataFolder data) throws IOException {
     var names = new TreeMap<String, List<String>>();
     for (var line : lines(data)) {

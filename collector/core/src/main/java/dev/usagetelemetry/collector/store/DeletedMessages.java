@@ -13,22 +13,24 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The deletions that a replay of the topic must not undo. Their list has digests in place of
- * receipts and versions, since no file may keep a deleted value.
+ * The list of deleted messages ({@code deleted-messages.txt}), which keeps a replay of the Kafka
+ * topic from storing them again. Receipts and versions are listed as digests, because no file may
+ * keep a deleted value.
  */
 final class DeletedMessages {
 
   private static final String HEAD =
       "# Format 1. Not stored again: PRODUCT DAYS VERSIONS RECEIPT BEFORE-DAY BEFORE-POSITION";
 
-  /** In place of a part that an entry does not have. */
+  /** The placeholder for an empty column in a line of the list. */
   private static final String NONE = "-";
 
   /**
-   * A line of the list. An empty part is no condition.
+   * One deletion, which is one line of the list. An empty list of products, days, versions or
+   * receipts matches every message.
    *
-   * @param beforeDay and {@code beforePosition} say which messages had arrived at the time. Later
-   *     ones of the same day or version were not deleted
+   * @param beforeDay together with {@code beforePosition}, limits the deletion to messages that had
+   * already arrived. Later messages of the same day or version were not deleted
    */
   private record Entry(
       List<String> product,
@@ -53,7 +55,7 @@ final class DeletedMessages {
     this.entries = entries;
   }
 
-  /** Reads some lines of the folder's list. */
+  /** Parses lines of {@code deleted-messages.txt}. */
   static DeletedMessages of(List<String> lines, DataFolder data) throws IOException {
     var entries = new ArrayList<Entry>();
     for (var line : lines) {
@@ -78,10 +80,10 @@ final class DeletedMessages {
   }
 
   /**
-   * Adds a deletion to the folder's list.
+   * Appends a deletion to {@code deleted-messages.txt}.
    *
-   * @param read how far the days that it concerns reach in the topic
-   * @param beforeDay stands in where that is not known
+   * @param read the Kafka offsets up to which the affected days had been filled
+   * @param beforeDay a cutoff day for the case that those offsets are unknown or incomplete
    */
   static void add(
       DataFolder data,
@@ -108,7 +110,7 @@ final class DeletedMessages {
                 .toList());
   }
 
-  /** Adds those that the list lacks, at its end. */
+  /** Appends the lines that {@code deleted-messages.txt} does not have yet. */
   static void addLines(DataFolder data, List<String> added) throws IOException {
     var lines = new LinkedHashSet<>(List.of(HEAD));
     lines.addAll(DataFolder.lines(data.deletedMessages()));
@@ -118,15 +120,16 @@ final class DeletedMessages {
   }
 
   /**
-   * Keeps each deletion from reaching past the end of the topic. A topic that has become shorter
-   * gives the offsets of deleted messages to new messages, which were never deleted.
+   * Lowers the offsets in each recorded deletion to at most {@code end}, the end of the Kafka
+   * topic. A topic that was restored to a shorter state reuses the offsets of deleted messages for
+   * new messages, which must not be dropped.
    */
   static void limitTo(TopicPosition end, DataFolder data) throws IOException {
     if (of(DataFolder.lines(data.deletedMessages()), data).entries.stream()
         .noneMatch(entry -> entry.beforePosition().exceeds(end))) {
       return;
     }
-    // A deletion in another process may be adding a line.
+    // Take the lock, because a deletion in another process may be adding a line to the list.
     var lock = data.filesLock().share();
     try (lock) {
       var lines = new LinkedHashSet<>(List.of(HEAD));

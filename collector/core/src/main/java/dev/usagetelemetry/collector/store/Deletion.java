@@ -17,12 +17,15 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * Removes messages or fields from every file of a folder (contributing/decisions/0035). Each file
- * is replaced in one step, so after a crash it is either as it was or done, and another run does
- * the rest.
+ * Removes messages or fields from every file of a data folder (contributing/decisions/0035). Each
+ * file is replaced atomically, so a crash leaves it either unchanged or done, and running the
+ * deletion again finishes the rest.
  */
 public final class Deletion {
-  /** In bytes. A day's file that is no longer has only its headers, and nothing compressed. */
+  /**
+   * The size of the headers of a DuckDB file. A file of at most this size has no compressed data,
+   * so it can be searched as plain text.
+   */
   private static final int HEADERS = 3 * 4096;
 
   private final DataFolder data;
@@ -30,7 +33,7 @@ public final class Deletion {
   private final boolean isErasing;
   private final List<Finding> findings = new ArrayList<>();
 
-  /** How far the open days that it has searched reach in the topic. */
+  /** The Kafka offsets up to which the unpacked days searched so far had been filled. */
   private TopicPosition readUntil = TopicPosition.NONE;
 
   private Deletion(DataFolder data, Selection selection, boolean isErasing) {
@@ -39,13 +42,13 @@ public final class Deletion {
     this.isErasing = isErasing;
   }
 
-  /** What would go. */
+  /** Returns the files that deleting the selection would affect, without changing them. */
   public static List<Finding> find(DataFolder data, Selection selection)
       throws IOException, SQLException, InterruptedException {
     return new Deletion(data, selection, false).run();
   }
 
-  /** Removes it, and returns what it has found. */
+  /** Deletes the selection, and returns the affected files. */
   public static List<Finding> erase(DataFolder data, Selection selection)
       throws IOException, SQLException, InterruptedException {
     return new Deletion(data, selection, true).run();
@@ -70,7 +73,8 @@ public final class Deletion {
   }
 
   /**
-   * Before a file changes, since after a crash the next run would find no reason to remove them.
+   * Removes cached summaries and temporary copies. Call this before rewriting a file: after a
+   * crash, the next run would find nothing to delete and would leave them in place.
    */
   private void removeWhatWasDerived() throws IOException {
     data.removeSummaries(selection::concerns);
@@ -127,7 +131,10 @@ public final class Deletion {
     }
   }
 
-  /** Messages that arrive meanwhile wait, so the lock is taken only if it is needed. */
+  /**
+   * Searches or erases the days that are not packed yet. The writing lock makes incoming messages
+   * wait, so it is taken only if the selection may affect such a day.
+   */
   private void openDays() throws IOException, SQLException, InterruptedException {
     if (selection instanceof Selection.Messages
         && data.openDays().stream().noneMatch(selection::concerns)) {
@@ -145,7 +152,10 @@ public final class Deletion {
     }
   }
 
-  /** Keeps a replay of the topic from undoing it. The list of deleted fields does so for those. */
+  /**
+   * Records a deletion of messages, so that a replay of the Kafka topic does not store them again.
+   * Deleted fields are recorded separately, in {@code deleted-fields.txt}.
+   */
   private void remember() throws IOException {
     var position = readUntil.with(TopicPosition.ofPackedDays(data));
     var isKnown = !position.next().isEmpty();
@@ -221,12 +231,16 @@ public final class Deletion {
         overwrite(file, Finding.Kind.LOG, rest);
       }
     } else if (bytes.contains(selection.product())) {
-      // Nothing tells this product's messages from those of others.
+      // In raw bytes, this product's messages cannot be distinguished from other products'.
       findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
     }
   }
 
-  /** A damaged file keeps its name, by which the page knows of a gap. */
+  /**
+   * Records a finding for a leftover file and, when erasing, replaces its content with {@code
+   * bytes}. A file that becomes empty is deleted, unless it is named {@code *.damaged}: that name
+   * is how the page knows that the day has a gap.
+   */
   private void overwrite(Path file, Finding.Kind kind, String bytes) throws IOException {
     findings.add(new Finding(file, kind, 0));
     if (isErasing

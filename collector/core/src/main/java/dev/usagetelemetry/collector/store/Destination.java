@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 public interface Destination {
 
   /**
-   * Stores a message. It is safe only when the future completes.
+   * Stores a message. The message is durable only when the returned stage completes.
    *
-   * @throws NotStored if waiting would not help
+   * @throws NotStored if the message is refused at once, as when the destination is down or full
    */
   CompletionStage<@Nullable Void> store(StoredMessage message) throws NotStored;
 
-  /** Whether messages can be stored, as far as one knows. */
+  /** Returns whether messages can currently be stored, as far as is known. */
   boolean isUp();
 }

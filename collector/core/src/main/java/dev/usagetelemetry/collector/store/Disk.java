@@ -9,13 +9,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
-/** Whether the disk of a data folder has room. */
+/** Detects that the disk of a data folder is full. */
 final class Disk {
 
-  /** In bytes: enough for the longest message. */
+  /** The free space below which a disk counts as full: enough for the largest message. */
   private static final int ROOM = 512 * 1024;
 
-  /** The words of Unix and of Windows. */
+  /** Matches the error messages of Unix and Windows for a full disk or an exhausted quota. */
   private static final Pattern NO_ROOM =
       Pattern.compile("No space left|Disk quota exceeded|not enough space");
 
@@ -29,13 +29,16 @@ final class Disk {
     }
   }
 
-  /** Whether a write has failed for lack of room. The failed write may have freed some again. */
+  /**
+   * Returns whether a write failed because the disk is full. Checks the error text as well as the
+   * free space, because the failed write may have released space again.
+   */
   static boolean explains(Exception failure, DataFolder data) {
     return NO_ROOM.matcher(String.valueOf(failure.getMessage())).find()
         || isFull(data.isReadOnly() ? data.scratch() : data.root());
   }
 
-  /** Why a write has failed, in one line. */
+  /** Returns the reason why a write failed, as one line for the log. */
   static String cause(Exception failure, DataFolder data) {
     return explains(failure, data)
         ? DiskFull.text(data)
@@ -45,11 +48,14 @@ final class Disk {
             .orElse("");
   }
 
-  /** Writes a file and removes it again. Unlike the free space, that also shows a quota. */
+  /**
+   * Tests that the disk has room by writing and removing a file. Unlike a check of the free space,
+   * this also detects an exhausted quota.
+   */
   static void probe(DataFolder data) throws IOException {
     var file = Files.createDirectories(data.scratch()).resolve("probe");
     var bytes = new byte[ROOM];
-    // A file system that compresses would need no room for zeros.
+    // Use random bytes, because a compressing file system needs no space for zeros.
     ThreadLocalRandom.current().nextBytes(bytes);
     try {
       Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.DSYNC);

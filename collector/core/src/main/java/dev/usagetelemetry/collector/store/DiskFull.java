@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.store;
 
 import java.io.IOException;
 
-/** Something could not be written, since the disk of the data folder has no room. */
+/** Thrown when a write fails because the disk of the data folder is full. */
 public final class DiskFull extends IOException {
   DiskFull(DataFolder data, Exception cause) {
     super(text(data), cause);

@@ -14,15 +14,23 @@ import org.duckdb.DuckDBDriver;
 /** Opens DuckDB with limited memory and threads, and keeps it from downloading extensions. */
 public final class DuckDb {
 
-  /** So that tools of the last two years can read a day's file; a newer format gains nothing. */
+  /**
+   * The storage format of new DuckDB files. It is an old format so that older DuckDB tools can read
+   * a day's file; a newer format would gain nothing.
+   */
   private static final String OLDEST_READER = "v1.2.0";
 
-  /** More than these come from a large tally. */
+  /**
+   * The number of columns above which a table counts as wide. That happens only with a large tally,
+   * which has a column for each token.
+   */
   public static final int MANY_COLUMNS = 200;
 
   private DuckDb() {}
 
-  /** In memory, for queries over Parquet. */
+  /**
+   * Opens an in-memory database for queries over Parquet files, which spills to the given folder.
+   */
   public static DuckDBConnection inMemory(Path spill) throws SQLException {
     return connect("jdbc:duckdb:", "768MB", spill, false);
   }
@@ -49,26 +57,31 @@ public final class DuckDb {
   }
 
   /**
-   * Prepares a database for files with so many columns. To order joins, DuckDB reads the statistics
-   * of each column in each file, whether a query needs it or not: a second for 15 files of 1,000.
+   * Tunes a database for Parquet files with the given number of columns. For wide files, it turns
+   * off join ordering, for which DuckDB reads the statistics of every column in every file, needed
+   * or not. That takes a second for 15 files of 1,000 columns.
    */
   public static void expectColumns(Connection connection, int columns) throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.execute(
           "SET disabled_optimizers = " + quoteLiteral(columns > MANY_COLUMNS ? "join_order" : ""));
-      // Many queries open the same files. The headers of wide ones would take too much memory.
+      // Cache Parquet metadata, because many queries open the same files. For wide files, the cache
+      // would take too much memory.
       statement.execute("SET GLOBAL parquet_metadata_cache = " + (columns <= MANY_COLUMNS));
     }
   }
 
-  /** The messages in some Parquet files, as SQL. Older ones may lack a column. */
+  /**
+   * Returns an SQL FROM item that reads Parquet files. Columns are matched by name, because older
+   * files may lack a column.
+   */
   public static String messages(List<Path> files) {
     return files.stream()
         .map(DuckDb::quoteLiteral)
         .collect(Collectors.joining(", ", "read_parquet([", "], union_by_name = true)"));
   }
 
-  /** The types of the columns of a view or of messages, by name. */
+  /** Returns the DuckDB type of each column of an SQL FROM item, by column name. */
   public static Map<String, String> columns(Connection connection, String from)
       throws SQLException {
     var columns = new LinkedHashMap<String, String>();
@@ -81,12 +94,10 @@ public final class DuckDb {
     return columns;
   }
 
-  /** A text as an SQL literal. */
   public static String quoteLiteral(Object value) {
     return "'" + value.toString().replace("'", "''") + "'";
   }
 
-  /** A name as an SQL identifier. */
   public static String quoteIdentifier(String name) {
     return "\"" + name.replace("\"", "\"\"") + "\"";
   }

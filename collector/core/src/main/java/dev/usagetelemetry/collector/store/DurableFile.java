@@ -9,11 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Puts a file in its place so that a crash leaves all of it or nothing. */
+/**
+ * Moves a finished file into place durably and atomically, so that a crash leaves either all of it
+ * or nothing.
+ */
 final class DurableFile {
   private DurableFile() {}
 
-  /** Keeps the owner and the rights of the file that is there. */
+  /** Replaces the file {@code to} with {@code complete}, keeping its owner and permissions. */
   static void replace(Path complete, Path to) throws IOException {
     Ownership.copy(to, complete);
     move(complete, to);
@@ -25,7 +28,8 @@ final class DurableFile {
       written.force(true);
     }
     Files.move(complete, to, StandardCopyOption.ATOMIC_MOVE);
-    // Makes the new name last. Windows cannot open a folder, and has no such call.
+    // Sync the directory so that the rename survives a crash. Windows cannot open a directory, and
+    // has no equivalent call.
     if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (var entry = FileChannel.open(folder)) {
         entry.force(true);

@@ -10,17 +10,21 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the {@link Era} of a message by its version, mostly in SQL. */
+/**
+ * Finds the {@link Era} (the range of releases with the same schema) of a message from its version.
+ * Most methods build SQL that does so.
+ */
 public final class Eras {
   private static final Pattern NUMBERS = Pattern.compile(Era.NUMBERS);
 
   private Eras() {}
 
   /**
-   * Makes "not used" NULL where a release lacks the word that would show the use. {@link
-   * PackedDays} does so for the tokens of a tally.
+   * Returns an SQL condition for the use of a deprecated feature that is NULL instead of false if
+   * the row's release cannot report the value that shows the use. {@link PackedDays} does the same
+   * for the tokens of a tally.
    *
-   * @param isUsed a condition for rows with the column {@code version}
+   * @param isUsed an SQL condition over rows that have the column {@code version}
    */
   public static String ifReportable(Product product, Deprecation feature, String isUsed) {
     if (feature.word().isEmpty()) {
@@ -34,7 +38,10 @@ public final class Eras {
     return "CASE WHEN %1$s OR (%2$s) THEN %2$s END".formatted(hasWord, isUsed);
   }
 
-  /** The era of a version. */
+  /**
+   * Returns the last era (range of releases) that begins at or before a version, or the first era
+   * if the version has no numbers.
+   */
   static Era of(Product product, String version) {
     var eras = product.history().eras();
     var numbers = NUMBERS.matcher(version);
@@ -52,7 +59,11 @@ public final class Eras {
         .orElseThrow();
   }
 
-  /** The place of a version's era in the product's history. */
+  /**
+   * Returns SQL for the index of a version's era (range of releases) in the product's history.
+   *
+   * @param version an SQL expression for the version text
+   */
   public static String number(Product product, String version) {
     var eras = product.history().eras();
     if (eras.size() == 1) {
@@ -62,12 +73,16 @@ public final class Eras {
     var numbers =
         "string_split(nullif(regexp_extract(%s, %s, 1), ''), '.')::BIGINT[]"
             .formatted(version, DuckDb.quoteLiteral(Era.NUMBERS));
-    // The outer lambda only names the numbers, so that they are parsed once.
+    // The lambda only binds the version's numbers to the name "own", so that DuckDB parses them
+    // once.
     return "list_transform([%s], lambda own: CASE WHEN own IS NULL THEN 0 ELSE %s END)[1]"
         .formatted(numbers, search(beginnings, 0, beginnings.size()));
   }
 
-  /** A binary search, since a product may have hundreds of releases. */
+  /**
+   * Builds nested SQL CASE expressions that find the era's index by binary search over the first
+   * versions of the eras, because a product may have hundreds of releases.
+   */
   private static String search(List<List<Long>> beginnings, int from, int to) {
     if (to - from == 1) {
       return String.valueOf(to);
@@ -81,7 +96,11 @@ public final class Eras {
             search(beginnings, middle, to));
   }
 
-  /** A condition on such a number. */
+  /**
+   * Returns an SQL condition that is true if a row belongs to one of the wanted eras.
+   *
+   * @param number SQL for the index of the row's era, from {@link #number}
+   */
   public static String among(Product product, String number, Predicate<Era> isWanted) {
     var eras = product.history().eras();
     var wanted =

@@ -12,14 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes days whose time is up. If much becomes due at once, the period or the clock may be wrong.
- * So it first says what it would remove, and waits for an hour by a clock that cannot jump.
+ * Removes days that are older than the retention period. If many days expire at once, the period or
+ * the system clock may be wrong, so this class first logs what it would remove, and then waits for
+ * an hour on a monotonic clock.
  */
 public final class Expiry {
 
   private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
 
-  /** So many days may go within an hour, and may be overdue by so many days, without a warning. */
+  /**
+   * The limit for removing days without a warning and a delay: at most this many days within an
+   * hour, each overdue by at most this many days.
+   */
   private static final int FEW = 7;
 
   private static final long HOUR = Duration.ofHours(1).toNanos();
@@ -32,9 +36,9 @@ public final class Expiry {
   private long hourBegan;
 
   /**
-   * Has announced nothing yet.
+   * Creates the expiry for a data folder.
    *
-   * @param nanoTime such as {@link System#nanoTime}
+   * @param nanoTime a monotonic clock, such as {@link System#nanoTime}
    */
   Expiry(DataFolder data, LongSupplier nanoTime) {
     this.data = data;
@@ -75,14 +79,18 @@ public final class Expiry {
     }
   }
 
-  /** Makes room on a full disk before a collector starts, since even a start has to write. */
+  /**
+   * Removes expired days at once if the disk is full. A collector calls this before it starts,
+   * because even starting writes files.
+   */
   public static void makeRoom(Path folder, LocalDate today, Period keep) throws IOException {
     makeRoom(DataFolder.toRead(folder), today, keep);
   }
 
   /**
-   * A full disk cannot wait for an hour, so the few oldest days go at once. Their age is counted
-   * from the last packed day, so that a wrong clock makes no day due.
+   * Removes a few of the oldest expired days without the usual one-hour delay if the disk is full.
+   * Their age is counted from the last packed day, so that a wrong system clock makes no day
+   * expire.
    */
   private static void makeRoom(DataFolder data, LocalDate today, Period keep) throws IOException {
     if (!Disk.isFull(data.root())) {

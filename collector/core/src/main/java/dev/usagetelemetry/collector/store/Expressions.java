@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A part of a long list of SQL expressions. A tally has up to 1,000 tokens, and the groups of a
- * query about all of them would not fit into memory.
+ * A chunk of a long list of SQL expressions. A tally has up to 1,000 tokens, and one query that
+ * groups by all of them would not fit into memory.
  *
- * @param first the place of the first expression in the whole list, from 0
+ * @param first the zero-based index of the chunk's first expression in the whole list
  */
 public record Expressions(int first, List<String> values) {
 
   private static final int AT_A_TIME = 100;
 
-  /** The parts that one query each can read; none for an empty list. */
+  /** Splits a list into chunks that are small enough for one query each. */
   public static List<Expressions> split(List<String> all) {
     return IntStream.iterate(0, from -> from < all.size(), from -> from + AT_A_TIME)
         .mapToObj(
@@ -22,12 +22,12 @@ public record Expressions(int first, List<String> values) {
         .toList();
   }
 
-  /** A list of the expressions, each in place of the {@code %s} of a pattern, as SQL. */
+  /** Returns an SQL list with each expression substituted for the {@code %s} in {@code pattern}. */
   public String list(String pattern) {
     return values.stream().map(pattern::formatted).toList().toString();
   }
 
-  /** A list of their places in the whole list, as SQL. */
+  /** Returns an SQL list of the indexes that this chunk's expressions have in the whole list. */
   public String places() {
     return "range(%s, %s)".formatted(first, first + values.size());
   }

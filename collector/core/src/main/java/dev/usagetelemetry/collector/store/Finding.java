@@ -3,22 +3,27 @@ package dev.usagetelemetry.collector.store;
 import java.nio.file.Path;
 
 /**
- * A file that a deletion concerns.
+ * A file that a deletion affects.
  *
- * @param messages that it loses, or that lose a field
+ * @param messages the number of messages in the file that are deleted or lose a field
  */
 public record Finding(Path file, Kind kind, long messages) {
-  /** What the file is, and so what happens to it. */
+  /** The kind of an affected file, which decides what the deletion does with it. */
   public enum Kind {
-    /** It is written anew, or removed if nothing is left. */
+    /** A day's file, which is rewritten without the deleted data, or removed if nothing is left. */
     DAY,
-    /** A kept schema, which is written anew. */
+    /** A stored copy of a schema, which is rewritten without the deleted fields. */
     SCHEMA,
-    /** A damaged log, in which only what is selected is overwritten. */
+    /** A damaged write-ahead log, in which only the selected data is overwritten. */
     LOG,
-    /** It cannot be searched, and all of it is selected. */
+    /**
+     * A file that cannot be searched but is selected as a whole, so all its content is discarded.
+     */
     DISCARDED,
-    /** It cannot be searched, but has more than the selection and may be mended. It stays. */
+    /**
+     * A file that cannot be searched and may hold other data than the selection. It is left alone,
+     * because somebody may still repair it.
+     */
     UNREADABLE
   }
 }

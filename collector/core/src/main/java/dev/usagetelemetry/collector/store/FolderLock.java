@@ -12,15 +12,16 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets {@link Deletion} work beside other processes. They share a lock, and a deletion takes it
- * alone. The system frees the locks of a process that is killed.
+ * A read-write lock between processes, based on a file lock. Collectors and readers share it, and a
+ * {@link Deletion} holds it exclusively. The operating system releases the locks of a killed
+ * process.
  */
 final class FolderLock {
   private final Path file;
 
   /**
-   * A file's lock belongs to the process, which loses it when any thread closes that file. So they
-   * use one channel.
+   * The channel that all threads share. A file lock belongs to the whole process, which loses it
+   * when any thread closes any channel to that file.
    */
   private @Nullable FileChannel channel;
 
@@ -31,14 +32,16 @@ final class FolderLock {
   }
 
   /**
-   * Waits for a deletion to end. A copy of a folder that this user can only read may have no lock.
+   * Takes the lock in shared mode, waiting for a running deletion to end. Does nothing if the lock
+   * file is missing or unreadable, as in a read-only copy of a data folder.
    */
   Closeable share() throws IOException {
     return Files.isReadable(file) ? hold(true) : () -> {};
   }
 
   /**
-   * Takes the lock alone, once all others have released it. A backup has no lock, and no writer.
+   * Takes the lock exclusively, waiting for all other processes to release it. Does nothing if the
+   * lock file is missing, as in a backup, which has no writer.
    */
   Closeable take() throws IOException {
     return Files.notExists(file) ? () -> {} : hold(false);
@@ -66,7 +69,7 @@ final class FolderLock {
     }
   }
 
-  /** Whether another process has it alone. */
+  /** Returns whether another process holds the lock exclusively. */
   synchronized boolean isTaken() {
     if (holders > 0) {
       return false;

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A folder's position in its topic, as read at one moment. Each open day has a position, and so do
- * the packed days together. The highest offset counts, so a step back has to change all of them.
+ * A snapshot of how far a data folder has read its Kafka topic. Each unpacked day stores its own
+ * offsets, and one file stores those of all packed days. The highest offset counts, so rewinding
+ * has to change all of them.
  */
 final class FolderPosition {
 
@@ -24,9 +25,9 @@ final class FolderPosition {
   private boolean hasMessages;
 
   /**
-   * Reads the positions. A day that cannot be read has none.
+   * Reads the Kafka offsets of all days. A day whose file is unreadable contributes no offsets.
    *
-   * @throws SQLException if a day may be readable later
+   * @throws SQLException if a day's file is in use or the disk is full, so that a retry may succeed
    */
   FolderPosition(DataFolder data, DayWriter writer, LocalDate today)
       throws IOException, SQLException {
@@ -35,7 +36,8 @@ final class FolderPosition {
     hasMessages = !data.packedDays().isEmpty();
     var lock = data.writingLock().share();
     try (lock) {
-      // The open days come first: a day that is packed meanwhile is then in the folder's file.
+      // Read the unpacked days first. If one is packed in the meantime, its offsets are then found
+      // in topic-position.txt, which is read afterward.
       for (var day : data.openDays()) {
         readOpenDay(day, today);
       }
@@ -56,7 +58,10 @@ final class FolderPosition {
     }
   }
 
-  /** Empty for a folder that has messages but no position, as a store up to 1.1.0 has left it. */
+  /**
+   * Returns the folder's highest Kafka offsets, or empty if it has messages but no offsets, as when
+   * release 1.1.0 or earlier filled it.
+   */
   Optional<TopicPosition> get() {
     var position = highest();
     return hasMessages && position.next().isEmpty() ? Optional.empty() : Optional.of(position);
@@ -66,7 +71,12 @@ final class FolderPosition {
     return ofOpenDays.values().stream().reduce(ofPackedDays, TopicPosition::with);
   }
 
-  /** Does what {@link TopicStore#rewind} says. Reading a message again is harmless. */
+  /**
+   * Implements {@link TopicStore#rewind}: moves the folder's Kafka offsets back wherever it may
+   * lack messages. Going back too far is harmless, because a repeated message counts once.
+   *
+   * @return the partitions that now end before the folder's former offset
+   */
   Set<String> rewind(TopicOffsets topic) throws IOException, SQLException {
     var position = highest();
     var shortened = new TreeSet<String>();
@@ -74,8 +84,9 @@ final class FolderPosition {
     var beforeDamage = beforeDamagedDays(position);
     for (var end : topic.end().next().entrySet()) {
       var partition = end.getKey();
-      // A restored topic may have grown past the position again. Then only the group's offset,
-      // which was restored with the topic, shows that Kafka went back.
+      // A topic that was restored from a snapshot may have grown past the folder's offset again.
+      // Then only the consumer group's offset, which was restored with the topic, shows that Kafka
+      // went back.
       long offset =
           Math.min(
               beforeDamage.next().getOrDefault(partition, 0L),
@@ -91,7 +102,10 @@ final class FolderPosition {
     return shortened;
   }
 
-  /** A position before all messages of the damaged days, whatever later days have read. */
+  /**
+   * Returns Kafka offsets that lie before all messages of the damaged days, so that those messages
+   * are read again. Returns {@code position} if no day is damaged.
+   */
   private TopicPosition beforeDamagedDays(TopicPosition position) throws IOException {
     if (damagedDays.isEmpty()) {
       return position;
@@ -102,15 +116,16 @@ final class FolderPosition {
   }
 
   private void moveBackTo(TopicPosition limit) throws IOException, SQLException {
-    // The open days come first, since packing a day adds its position to that of the packed days.
+    // Rewind the unpacked days first, because packing a day merges its offsets into those of the
+    // packed days, which would undo their rewind.
     for (var day : ofOpenDays.entrySet()) {
       if (day.getValue().exceeds(limit)) {
         writer.write(day.getKey(), open -> open.limitPosition(limit));
       }
     }
     limit.limitPackedDays(data);
-    // Without its damaged file, a day is read again only once. This step comes last, so that the
-    // next start still finds the damage if this process is killed.
+    // Set each damaged file aside, so that its day is read from Kafka again only once. This step
+    // comes last, so that the next start still finds the damage if this process is killed.
     for (var day : damagedDays.entrySet()) {
       writer.close();
       DayFile.isSetAside(data.openDay(day.getKey()), day.getValue());

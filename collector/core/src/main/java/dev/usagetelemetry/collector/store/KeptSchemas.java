@@ -15,13 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The schemas that a folder has been used with, as {@code my-server/schemas/000001.json}. */
+/**
+ * Keeps a copy of each schema that a data folder has been used with, in files such as {@code
+ * my-server/schemas/000001.json}.
+ */
 public final class KeptSchemas {
   private static final Pattern NAME = Pattern.compile("\\d{6}\\.json");
 
   private KeptSchemas() {}
 
-  /** The products of some schemas, with the releases that the folder has seen. */
+  /**
+   * Builds the products from the built-in schemas, the given schemas, and the copies of earlier
+   * schemas in the data folder.
+   */
   public static Products read(DataFolder data, BuiltIns builtIns, List<NamedSchema> given)
       throws IOException {
     var kept = new ArrayList<NamedSchema>();
@@ -31,7 +37,10 @@ public final class KeptSchemas {
     return Products.withNamed(builtIns, given, kept, DeletedFieldsFile.read(data));
   }
 
-  /** The same for a process that stores messages: it first keeps the schemas that are new. */
+  /**
+   * Builds the products like {@link #read}, and saves a copy of each given schema that the data
+   * folder does not have yet. It is for a process that stores messages.
+   */
   public static Products keep(DataFolder data, BuiltIns builtIns, List<NamedSchema> given)
       throws IOException {
     var lock = data.filesLock().share();

@@ -11,27 +11,34 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the collector on a machine whose temporary folder is read-only or mounted {@code noexec}.
+ * A class loader that lets the collector run on a machine whose temporary folder is read-only or
+ * mounted {@code noexec}.
  *
- * <p>DuckDB's driver unpacks its library into that folder, which a running JVM cannot change. But
- * if the driver does not find the library in its jar, it asks its class loader for a file. So this
- * loader hides the library, and unpacks it beside the data (contributing/decisions/0023).
+ * <p>DuckDB's driver unpacks its native library into that folder, which a running JVM cannot
+ * change. But if the driver does not find the library in its jar, it asks its class loader for a
+ * file. So this loader hides the library, and unpacks it in the data folder
+ * (contributing/decisions/0023).
  */
 public final class LibraryLoader extends URLClassLoader {
 
-  /** The system property that names the file to unpack to, since loaders share no class. */
+  /**
+   * The system property with the path to which the native library is unpacked. A static field would
+   * not work, because the collector's classes in this loader are separate copies.
+   */
   static final String FILE = "dev.usagetelemetry.collector.library";
 
   static {
     registerAsParallelCapable();
   }
 
-  /** Has the classes of another loader once more. */
+  /**
+   * Creates a loader that loads its own copies of the classes on the class path of {@code usual}.
+   */
   public LibraryLoader(URLClassLoader usual) {
     super(usual.getURLs(), ClassLoader.getPlatformClassLoader());
   }
 
-  /** Whether the temporary folder cannot hold a library. */
+  /** Returns whether the system's temporary folder is read-only or forbids executable files. */
   public static boolean isNeeded() {
     try {
       var probe = Files.createTempFile("telemetry", ".so");
@@ -59,7 +66,8 @@ public final class LibraryLoader extends URLClassLoader {
     try (var in = findResource(String.valueOf(file.getFileName())).openStream()) {
       Files.createDirectories(requireNonNull(file.getParent()));
       Files.copy(in, file);
-      // The driver would print a stack trace for a file that cannot be loaded.
+      // Fail here, because DuckDB's driver would print a stack trace for a library that it cannot
+      // load.
       if (!file.toFile().setExecutable(true) || !Files.isExecutable(file)) {
         throw new IOException("the folder of the data does not allow programs either");
       }

@@ -19,11 +19,12 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How two messages of one node and day become one (contributing/decisions/0040). The later message
- * wins, with three exceptions: uses add up, the highest peak stays, and a deprecated use stays a
- * use. Counts of coarse messages must stay on their steps, so of those the largest stands for all.
+ * Merges two messages of the same node and day into one (contributing/decisions/0040). The later
+ * message wins, with three exceptions: usage counters add up, the highest peak stays, and a
+ * deprecated feature stays used. If both messages are coarse (rounded), the larger counter is kept,
+ * because a sum would not be one of the rounding steps.
  *
- * <p>This is the only such rule, for open days, packed days and OpenSearch. It is not thread-safe.
+ * <p>Unpacked days, packed days and OpenSearch all use this rule. The class is not thread-safe.
  */
 final class MergeRule {
 
@@ -41,10 +42,10 @@ final class MergeRule {
             .anyMatch(field -> isCounter(field) && product.history().isRetyped(field));
   }
 
-  /** Changes the later message so that it stands for both, and returns it. */
+  /** Merges {@code earlier} into {@code later}, which is modified and returned. */
   ObjectNode merge(ObjectNode earlier, ObjectNode later) {
     var isCoarse = Precision.isCoarse(later);
-    // After an upgrade that changes a type, the earlier counts do not fit the later message.
+    // If a counter's type differs between releases, counts from another version cannot be added.
     var countsFit = !hasRetypedCounter || earlier.path("version").equals(later.path("version"));
     if (countsFit && earlier.has(SchemaField.COUNTED_FOR)) {
       LongBinaryOperator uses =
@@ -67,8 +68,9 @@ final class MergeRule {
   }
 
   /**
-   * Whether a message may be the last one that was merged into a row. It is for rows that do not
-   * list their messages, as those of releases up to 1.1.0.
+   * Returns whether {@code message} could be the last message that was merged into {@code row}: it
+   * has the same uptime and version, and no higher counter. This detects repeats for rows without
+   * fingerprints of their messages, as written by releases up to 1.1.0.
    */
   boolean mayBeLastOf(ObjectNode row, ObjectNode message) {
     return (long) seconds(row.path("uptime")) == (long) seconds(message.path("uptime"))
@@ -89,13 +91,17 @@ final class MergeRule {
         || field.meaning() == SchemaField.Meaning.PEAK;
   }
 
-  /** Where the release of a message has uses and peaks. */
+  /** Returns the JSON paths of the usage counters and peaks that the message's release reports. */
   private Map<List<String>, SchemaField.Meaning> countersOf(ObjectNode message) {
     return counters.computeIfAbsent(
         Eras.of(product, message.path("version").stringValue("")), this::countersOf);
   }
 
-  /** A tally stands for its tokens, also those that no schema here lists, unless it was retyped. */
+  /**
+   * Returns the JSON paths of the usage counters and peaks of an era (a range of releases). A tally
+   * is listed as a whole, which also covers tokens that no schema here knows, unless its type
+   * differs between releases.
+   */
   private Map<List<String>, SchemaField.Meaning> countersOf(Era era) {
     var paths = new LinkedHashMap<List<String>, SchemaField.Meaning>();
     for (var field : product.fields()) {
@@ -120,7 +126,10 @@ final class MergeRule {
     }
   }
 
-  /** A sum lacks whatever one of its parts has lost. */
+  /**
+   * Copies the earlier message's mark that the intake dropped a value at {@code path} to the later
+   * message, because a sum with an unknown part is incomplete too.
+   */
   private static void keepLoss(ObjectNode earlier, ObjectNode later, List<String> path) {
     var name = String.join(".", path);
     for (var text : List.of(name, SchemaField.digest(name), SchemaField.digest(path.get(0)))) {
@@ -150,7 +159,10 @@ final class MergeRule {
         : feature.word().equals(value.stringValue(""));
   }
 
-  /** A message has a time span as text, and a row or a merged message has its seconds. */
+  /**
+   * Returns a time span in seconds. An original message has the span as text, whereas a stored row
+   * or a merged message has a number of seconds.
+   */
   private static double seconds(JsonNode span) {
     var parts = TIME_SPAN.matcher(span.stringValue(""));
     return parts.matches()
@@ -176,7 +188,10 @@ final class MergeRule {
     return value;
   }
 
-  /** Adds the sections that a path needs, but replaces no value with a section. */
+  /**
+   * Sets the value at a JSON path, and creates missing parent objects. Does nothing if a parent
+   * exists but is not an object.
+   */
   static void set(ObjectNode message, List<String> path, JsonNode value) {
     var key = path.get(0);
     if (path.size() == 1) {

@@ -20,24 +20,33 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the {@link MergeRule} to the messages of one product in a day's file, and to the rows
- * that the day already has. The result has one message for each node and service label, so two
- * services that share an id stay two.
+ * Applies the {@link MergeRule} to one product's messages in a day's DuckDB file, and to the rows
+ * that are already packed for that day. The result has one message for each node and service label,
+ * so two services that share a node id stay separate.
  *
- * <p>A row lists the fingerprints of its messages. So a message counts once, whether a sender, a
- * replay of the topic or a second packing after a crash repeats it.
+ * <p>Each row lists the fingerprints of its messages. So a message counts once, even if a sender, a
+ * replay of the Kafka topic or a second packing after a crash repeats it.
  */
 final class MergedMessages {
 
-  /** The column of a packed day with the fingerprints. */
+  /**
+   * The name of the Parquet column that lists the fingerprints of the messages merged into a row.
+   */
   static final String FINGERPRINTS = "_messages";
 
-  /** MD5, since DuckDB's own hash may change with its version. */
+  /**
+   * SQL for a message's fingerprint: the first 32 bits of the MD5 of its body without the arrival
+   * time. It uses MD5 because DuckDB's own hash function may change between versions.
+   */
   private static final String FINGERPRINT =
       "('0x' || md5(regexp_replace(body, %s, ''))[1:8])::UINTEGER"
           .formatted(DuckDb.quoteLiteral(StoredMessage.ARRIVAL));
 
-  /** Most nodes send one message a day, which needs no merging. */
+  /**
+   * Finds the nodes that need merging: those with several new messages ({@code %1$s}), or with a
+   * new message and an already packed row ({@code %2$s}). Most nodes send one message a day, and so
+   * are not among them.
+   */
   private static final String SHARED =
       """
       CREATE OR REPLACE TEMP TABLE shared AS SELECT node
@@ -45,7 +54,10 @@ final class MergedMessages {
       GROUP BY node HAVING count(*) > 1
       """;
 
-  /** The rows of a node come before its messages, and have no fingerprint of their own. */
+  /**
+   * Collects what has to be merged, sorted by node: first the node's packed rows ({@code %2$s}) as
+   * JSON with a NULL fingerprint, and then its new messages ({@code %1$s}) in order of arrival.
+   */
   private static final String PARTS =
       """
       CREATE OR REPLACE TEMP TABLE parts AS SELECT node, body, fingerprint FROM (
@@ -55,7 +67,11 @@ final class MergedMessages {
       ) ORDER BY node, place
       """;
 
-  /** The key of a node without an id, a UUID of version 3, already is a digest of its message. */
+  /**
+   * Combines the messages that needed no merging with the merged messages. An unmerged message
+   * whose node key is a version 3 UUID gets no fingerprint: its node sent no id, so that key is
+   * already a digest of the message.
+   */
   private static final String RESULT =
       """
       SELECT node, body, CASE WHEN uuid_extract_version(node) <> 3 THEN [%s] END AS %s
@@ -63,7 +79,7 @@ final class MergedMessages {
       UNION ALL SELECT node, body, fingerprints::UINTEGER[] FROM merged
       """;
 
-  /** What one node has sent under one label. */
+  /** The packed rows and the new messages (by fingerprint) of one node under one service label. */
   private static final class Sender {
     final List<ObjectNode> rows = new ArrayList<>();
     final Map<Long, String> messages = new LinkedHashMap<>();
@@ -82,12 +98,14 @@ final class MergedMessages {
   }
 
   /**
-   * A query with the columns {@code node}, {@code body} and {@link #FINGERPRINTS}. It has each node
-   * of the messages, and is valid until the next call with this connection.
+   * Merges the messages, and returns a query for the result with the columns {@code node}, {@code
+   * body} and {@link #FINGERPRINTS}. The query covers every node in {@code messages}. It reads
+   * temporary tables, so it is valid until the next call with this connection.
    *
-   * @param messages a FROM item with the columns {@code node}, {@code body} and {@code place}
-   * @param older a packed file of the same day, if there is one
-   * @param observer sees each message that was merged
+   * @param messages an SQL FROM item with the columns {@code node}, {@code body} and {@code place}
+   * (the order of arrival)
+   * @param older the Parquet file of the same day, if it exists
+   * @param observer is called with each message that results from merging
    */
   static String of(
       Connection day,
@@ -120,7 +138,10 @@ final class MergedMessages {
     return RESULT.formatted(FINGERPRINT, FINGERPRINTS, messages);
   }
 
-  /** The rows of a packed file, also those of earlier releases with {@link Precision#COARSE}. */
+  /**
+   * Returns an SQL FROM item for the rows of a Parquet file. It computes the column {@link
+   * Precision#COARSE} if the file is from an earlier release that did not store it.
+   */
   static String rows(Connection connection, Path file) throws SQLException {
     var stored = DuckDb.messages(List.of(file));
     var columns = DuckDb.columns(connection, stored).keySet();
@@ -144,12 +165,13 @@ final class MergedMessages {
     if (part.getObject(3) == null) {
       sender.rows.add(asMessage(json));
     } else {
-      // A repeat keeps the first place: a stale log repeats old messages after newer ones.
+      // A repeated message keeps its first position in the map. That matters because a stale
+      // write-ahead log repeats old messages after newer messages.
       sender.messages.put(part.getLong(3), text);
     }
   }
 
-  /** Turns the columns of a row, such as {@code cluster.leaderId}, into sections again. */
+  /** Turns a flat row with columns such as {@code cluster.leaderId} back into a nested message. */
   private static ObjectNode asMessage(ObjectNode row) {
     var message = JsonNodeFactory.instance.objectNode();
     row.remove(List.of("day", "node"));
@@ -190,7 +212,11 @@ final class MergedMessages {
     byLabel.clear();
   }
 
-  /** A replay is in order, so a row has all messages up to the one that it ends with. */
+  /**
+   * Returns the fingerprints of the messages that a row without stored fingerprints already
+   * includes. Messages are replayed in order, so these are all messages up to the last one that
+   * matches the row.
+   */
   private List<Long> upToLastOf(ObjectNode row, Map<Long, String> messages) {
     var all = List.copyOf(messages.entrySet());
     var end = all.size();

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores messages in small groups: all messages that arrive while one group is written to disk form
- * the next one. Only one thread writes, so that nobody else changes the file of a day.
+ * Stores incoming messages in today's DuckDB file with group commit: all messages that arrive while
+ * one batch is written to disk form the next batch. A single thread does all writing.
  */
 public final class MessageStore implements Destination, AutoCloseable {
 
@@ -27,13 +27,22 @@ public final class MessageStore implements Destination, AutoCloseable {
   private static final int LONGEST_QUEUE = 2_000;
   private static final int LARGEST_GROUP = 500;
 
-  /** {@code publish} may have today's file for as long as it copies it. */
+  /**
+   * How long a start waits for today's DuckDB file, which the command {@code publish} may hold
+   * while it copies it.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** After a full disk, DuckDB must be reopened and reads its log: too slow for each message. */
+  /**
+   * The pause between attempts to write again after a failure such as a full disk. Each attempt
+   * reopens DuckDB and replays its write-ahead log, which is too slow to do for each message.
+   */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
-  /** A message waits so long for a deletion. Its sender has given up by then. */
+  /**
+   * How long messages wait for a running deletion before they are refused. Their senders have given
+   * up by then.
+   */
   private static final Duration LONG_DELETION = Duration.ofSeconds(15);
 
   private record Waiting(StoredMessage message, CompletableFuture<@Nullable Void> stored) {}
@@ -54,10 +63,11 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /**
-   * Opens today's file. Waits a little if another process has it. On a full disk, the store begins
-   * as down, so that its collector can remove old days and serve its page.
+   * Opens today's DuckDB file and starts the writer thread. Waits briefly if another process has
+   * the file. On a full disk, the store starts as down instead of failing, so that the collector
+   * can remove old days and serve its page.
    *
-   * @throws SQLException if it cannot be opened, for example because another collector has it
+   * @throws SQLException if the file cannot be opened, for example because another collector has it
    */
   public static MessageStore open(DataFolder data, Clock clock)
       throws SQLException, InterruptedException {
@@ -94,7 +104,7 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /**
-   * Stores a message. It is on disk only when the future completes.
+   * Queues a message, which is on disk only when the returned stage completes.
    *
    * @throws NotStored if the queue is full or the store is down
    */
@@ -110,18 +120,21 @@ public final class MessageStore implements Destination, AutoCloseable {
     return waiting.stored();
   }
 
-  /** Whether messages can be stored. After a failure, that is false until a write has worked. */
+  /**
+   * Returns whether messages can be stored. After a failure, it returns false until a write
+   * succeeds.
+   */
   @Override
   public boolean isUp() {
     return !closed && !isDown;
   }
 
-  /** The current day in UTC, so that it is the same for nodes all over the world. */
+  /** Returns the current day in UTC, which is the same for nodes all over the world. */
   public LocalDate today() {
     return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
   }
 
-  /** For the readers in this process. */
+  /** Returns the writer, through which readers in this process must open a day's DuckDB file. */
   public DayWriter writer() {
     return writer;
   }
@@ -150,7 +163,7 @@ public final class MessageStore implements Destination, AutoCloseable {
     }
   }
 
-  /** Answers each message of a group, and empties the group. */
+  /** Writes a batch of messages, completes or fails the future of each, and clears the list. */
   private void write(List<Waiting> group) {
     try {
       if (!isDown) {
@@ -177,7 +190,10 @@ public final class MessageStore implements Destination, AutoCloseable {
     failedAt = System.nanoTime();
   }
 
-  /** A load balancer sends no message to a collector that is not ready, so it has to try itself. */
+  /**
+   * Tries a test write, and marks the store as up if it succeeds. The store has to try by itself,
+   * because a load balancer sends no messages to a collector that is not ready.
+   */
   private void probe() {
     try {
       Disk.probe(data);
@@ -189,7 +205,11 @@ public final class MessageStore implements Destination, AutoCloseable {
     }
   }
 
-  /** Waits until it is done. The open file then keeps a second collector out again. */
+  /**
+   * Closes today's file and waits while a deletion holds the writing lock, refusing messages if
+   * that takes too long. Afterward reopens the file at once, because the open file keeps a second
+   * collector out.
+   */
   private void yieldToADeletion(List<Waiting> group) throws InterruptedException {
     if (!data.writingLock().isTaken()) {
       return;
@@ -222,7 +242,7 @@ public final class MessageStore implements Destination, AutoCloseable {
     return System.nanoTime() - since >= time.toNanos();
   }
 
-  /** Stores the accepted messages, and closes the file. */
+  /** Writes the queued messages and closes the file, waiting up to 30 seconds. */
   @Override
   public void close() {
     closed = true;

@@ -8,7 +8,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 
-/** Loads DuckDB's native library, or says in one line why this machine cannot. */
+/**
+ * Loads DuckDB's native library, or fails with a one-line reason why this machine cannot load it.
+ */
 final class NativeLibrary {
 
   private static final Path MAPPED = Path.of("/proc/self/maps");
@@ -18,9 +20,9 @@ final class NativeLibrary {
   private NativeLibrary() {}
 
   /**
-   * Loads it, unless it is loaded.
+   * Loads DuckDB's native library, unless it is already loaded.
    *
-   * @param fallback where to unpack it if the temporary folder cannot hold it
+   * @param fallback the folder to unpack it to if the system's temporary folder is unusable
    */
   static synchronized void load(Path fallback) throws SQLException {
     if (isLoaded) {
@@ -56,7 +58,7 @@ final class NativeLibrary {
     }
   }
 
-  /** As the driver names it. */
+  /** Returns the operating system's name as it appears in the file name of DuckDB's library. */
   private static String system() {
     var name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     return name.startsWith("windows") ? "windows" : name.startsWith("mac") ? "macos" : name;
@@ -67,8 +69,8 @@ final class NativeLibrary {
   }
 
   /**
-   * Deletes the 70 MB that were unpacked. The driver deletes them at the end, but not if the
-   * process is killed. Linux can delete a file that is in use.
+   * Deletes the unpacked 70 MB library file, which Linux allows while it is loaded. DuckDB's driver
+   * deletes the file at exit, but not if the process is killed.
    */
   private static void unlink() {
     try {
@@ -79,11 +81,14 @@ final class NativeLibrary {
         }
       }
     } catch (IOException | InvalidPathException stays) {
-      // Until the process ends.
+      // Harmless: the library file stays until the driver deletes it at exit.
     }
   }
 
-  /** The files that this process has loaded; none if the system does not tell. */
+  /**
+   * Returns the lines of {@code /proc/self/maps}, which name the files that this process has
+   * mapped. The list is empty on other systems than Linux, or if that file is unreadable.
+   */
   private static List<String> mapped() {
     try {
       return system().equals("linux") ? Files.readAllLines(MAPPED) : List.of();

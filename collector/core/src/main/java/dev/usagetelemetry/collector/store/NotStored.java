@@ -1,6 +1,8 @@
 package dev.usagetelemetry.collector.store;
 
-/** A message could not be stored, or nobody knows whether it was. The sender may retry. */
+/**
+ * Thrown when a message was not stored, or when it is unknown whether it was. The sender may retry.
+ */
 public final class NotStored extends Exception {
   public NotStored(String why) {
     super(why, null, false, false);

@@ -14,19 +14,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.duckdb.DuckDBConnection;
 
-/** The messages of a day that is not packed yet: one table in the day's own DuckDB file. */
+/** A writable DuckDB file with the messages of one day that is not packed into Parquet yet. */
 final class OpenDay implements AutoCloseable {
 
   /**
-   * Left to choose, DuckDB tries each compression on up to 122,880 bodies at a checkpoint, and runs
-   * out of memory with those of clusters.
+   * Creates the table of messages. The compression is fixed, because DuckDB would otherwise try
+   * each method on up to 122,880 bodies at a checkpoint, and run out of memory with the large
+   * messages of clusters.
    */
   private static final String TABLE =
       "CREATE TABLE IF NOT EXISTS messages"
           + " (product VARCHAR NOT NULL, node UUID NOT NULL,"
           + " body VARCHAR NOT NULL USING COMPRESSION zstd)";
 
-  /** A file without it has format 1. Format 2 may also have the table of {@link TopicPosition}. */
+  /**
+   * Creates the table with the file's format version. A file without this table has format 1.
+   * Format 2 may also have the table of {@link TopicPosition}.
+   */
   private static final String FORMAT = "CREATE TABLE IF NOT EXISTS format AS SELECT 2 AS number";
 
   private final LocalDate day;
@@ -47,8 +51,9 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Waits while a deletion is at work. Each one makes a writer open its day anew, so it knows all
-   * deleted fields.
+   * Opens a day's DuckDB file for writing, after waiting for a running deletion. The list of
+   * deleted fields is read only at this point, which suffices because each deletion makes writers
+   * reopen their file.
    */
   static OpenDay open(DataFolder data, LocalDate day) throws SQLException {
     try {
@@ -61,10 +66,13 @@ final class OpenDay implements AutoCloseable {
     }
   }
 
-  /** The same in another file. */
+  /**
+   * Opens the given file, in place of the day's usual DuckDB file, without taking the writing lock.
+   */
   static OpenDay open(DataFolder data, LocalDate day, Path file) throws SQLException, IOException {
     var deleted = DeletedFieldsFile.read(data);
-    // A full disk leaves a file without a header, which is not damaged: it never had a message.
+    // A full disk can leave an empty file without a header. Such a file never held a message, so it
+    // is treated as new rather than damaged.
     var isNew = file.toFile().length() == 0 && DayFile.log(file).toFile().length() == 0;
     try {
       if (isNew && Files.exists(file)) {
@@ -102,8 +110,8 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Stores all messages or none. An appender that is flushed once is one transaction. When this
-   * returns, it is in the write-ahead log, and the log is on disk.
+   * Stores all messages or none, because one flush of an appender is one transaction. When the call
+   * returns, the messages are in the write-ahead log on disk.
    */
   void append(List<StoredMessage> messages) throws SQLException {
     appendRows(messages);
@@ -111,8 +119,8 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Stores messages of a topic and the place after them, both or neither. Close the day if it
-   * fails.
+   * Stores messages from Kafka and the offsets that follow them in one transaction. If this fails,
+   * the caller must close this day.
    */
   void append(List<StoredMessage> messages, TopicPosition after) throws SQLException {
     execute("BEGIN");
@@ -127,7 +135,10 @@ final class OpenDay implements AutoCloseable {
     requireDurable();
   }
 
-  /** Moves the day's position in the topic back to a limit. Close the day if it fails. */
+  /**
+   * Lowers the Kafka offsets stored in this day's file to at most {@code limit}. If this fails, the
+   * caller must close this day.
+   */
   void limitPosition(TopicPosition limit) throws SQLException {
     var position = TopicPosition.of(connection);
     if (position.exceeds(limit)) {
@@ -139,7 +150,7 @@ final class OpenDay implements AutoCloseable {
     }
   }
 
-  /** Writes the number of the format anew, which also shows that the file can be written. */
+  /** Rewrites the format version, which also serves as a test that the file is writable. */
   void writeFormat() throws SQLException {
     execute("UPDATE format SET number = 2");
   }
@@ -165,7 +176,8 @@ final class OpenDay implements AutoCloseable {
 
   private void requireDurable() throws SQLException {
     if (!Files.exists(DayFile.log(file))) {
-      // Either DuckDB has just emptied its log, or it writes to one that somebody has removed.
+      // The write-ahead log is missing: either DuckDB has just emptied it, or somebody removed it
+      // while DuckDB still writes to it. A checkpoint makes the data durable in both cases.
       execute("CHECKPOINT");
     }
     if (!isInPlace()) {
@@ -173,7 +185,10 @@ final class OpenDay implements AutoCloseable {
     }
   }
 
-  /** An intake that writes to Kafka does not know what was deleted here. */
+  /**
+   * Returns the message's body without the permanently deleted fields. They are removed here
+   * because an intake process that writes to Kafka does not know this folder's deletions.
+   */
   private String body(StoredMessage message) {
     var fields = deleted.get(message.product());
     if (fields == null) {
@@ -186,12 +201,18 @@ final class OpenDay implements AutoCloseable {
     return hasChanged ? json.toString() : message.body();
   }
 
-  /** Whether its file still has its name. Unix lets a process write on to a removed file. */
+  /**
+   * Returns whether the path still refers to the file that was opened. On Unix, writes to a removed
+   * or replaced file succeed but are lost.
+   */
   boolean isInPlace() {
     return identity.isPresent() && identity.equals(identity(file));
   }
 
-  /** Empty if there is no such file. Windows has no key, and lets nobody replace an open file. */
+  /**
+   * Returns the file key (the inode), or empty if the file does not exist. Windows has no file key,
+   * but also lets nobody replace an open file, so the path serves there.
+   */
   private static Optional<Object> identity(Path file) {
     try {
       return Optional.of(
@@ -202,7 +223,7 @@ final class OpenDay implements AutoCloseable {
     }
   }
 
-  /** Another connection to the same file, for reading while messages come in. */
+  /** Returns another connection to the same file, for reading while messages are written. */
   DuckDBConnection newConnection() throws SQLException {
     return connection.duplicate();
   }

@@ -13,20 +13,24 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Parquet copies of the days that are not packed yet, which the figures read. A copy stays in the
- * scratch folder, so the next page pays only for the messages that have arrived since.
+ * Maintains temporary Parquet copies of the days that are not packed yet, because the page's
+ * queries read only Parquet. A copy stays in the scratch folder, so the next page converts only the
+ * messages that have arrived since.
  */
 final class OpenDayCopies {
 
-  /** Their folder, in that of a process. A deletion removes it. */
+  /**
+   * The name of the folder for the copies, within a process's scratch folder. A deletion removes
+   * it.
+   */
   static final String FOLDER = "open";
 
   /**
-   * The copy of a day.
+   * The Parquet copy of one day.
    *
-   * @param rows how many rows of the day's file it has
-   * @param source changes if that file or a packed file of the day is replaced
-   * @param files by product
+   * @param rows the number of rows of the day's DuckDB file that were copied
+   * @param source a stamp that changes if the DuckDB file or a packed file of the day is replaced
+   * @param files the copy's files, by product id
    */
   private record Copy(long rows, String source, Map<String, Path> files) {}
 
@@ -40,10 +44,10 @@ final class OpenDayCopies {
   }
 
   /**
-   * Brings the copy of a day up to date.
+   * Brings the Parquet copy of a day up to date.
    *
-   * @param unknown is told of each product without a schema
-   * @return a file for each product
+   * @param unknown is called with the id of each product that has no schema
+   * @return the copy's files, by product id
    */
   Map<String, Path> of(Connection connection, LocalDate day, Consumer<String> unknown)
       throws SQLException, IOException {
@@ -89,7 +93,7 @@ final class OpenDayCopies {
     return source.toString();
   }
 
-  /** Removes the copies of the days that were packed or have expired. */
+  /** Removes the copies of the days that have since been packed or have expired. */
   void removeOutdated() throws IOException {
     var open = data.openDays();
     copies.keySet().retainAll(open);

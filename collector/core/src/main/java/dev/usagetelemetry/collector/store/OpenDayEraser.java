@@ -13,14 +13,18 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * Finds a selection in a day that is not packed, and writes its file anew without it: SQL's DELETE
- * would leave the values in free blocks. The caller has the lock for writing.
+ * Deletes selected data from the DuckDB file of a day that is not packed yet. It writes a new file,
+ * because SQL's DELETE would leave the values in free blocks. The caller must hold the folder's
+ * writing lock.
  */
 final class OpenDayEraser {
-  /** The driver holds a whole result in memory. */
+  /** Rows are read in batches, because DuckDB's driver holds a whole result in memory. */
   private static final int AT_A_TIME = 5_000;
 
-  /** A collector closes its file within a second, unless it is busy. */
+  /**
+   * How long to wait for a collector to close the day's file. It needs under a second unless it is
+   * busy.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final DataFolder data;
@@ -36,7 +40,9 @@ final class OpenDayEraser {
     this.selection = selection;
   }
 
-  /** Empty if the file can stay as it is. */
+  /**
+   * Counts the messages in the file that match the selection, and returns empty if there are none.
+   */
   Optional<Finding> find() throws SQLException, IOException, InterruptedException {
     var messages = 0L;
     try (var connection = connect()) {
@@ -53,12 +59,15 @@ final class OpenDayEraser {
         : Optional.of(new Finding(file, Finding.Kind.DAY, messages));
   }
 
-  /** How far the day reaches in the topic, once {@link #find} has read it. */
+  /** Returns the Kafka offsets stored in the day's file. Call {@link #find} first. */
   TopicPosition position() {
     return position;
   }
 
-  /** {@link OpenDay} itself leaves out the deleted fields. */
+  /**
+   * Rewrites the day's file without the selected messages. Deleted fields need no filter here,
+   * because {@link OpenDay} removes them from each message that it appends.
+   */
   void erase() throws SQLException, IOException {
     var rest = data.scratch().resolve("rest.duckdb");
     try {
@@ -75,7 +84,8 @@ final class OpenDayEraser {
           kept.append(List.of(), position);
         }
       }
-      // Closing moves a log into its file, but tells of no failure. One rename must replace all.
+      // Closing DuckDB merges the write-ahead log into the file, but reports no failure. So check
+      // that no log is left, because the one rename below must replace all of the data.
       if (Files.exists(DayFile.log(file)) || Files.exists(DayFile.log(rest))) {
         throw new IOException(file + " cannot be written anew: check the free space of its disk");
       }
@@ -109,7 +119,10 @@ final class OpenDayEraser {
     return Rows.number(Rows.of(connection, "SELECT max(rowid) FROM messages").get(0).get(0));
   }
 
-  /** In the order of their arrival, since the last message of a node counts. */
+  /**
+   * Reads one batch of messages from row {@code from}, in order of arrival. The order must be kept,
+   * because a node's last message wins.
+   */
   private static List<StoredMessage> read(Connection connection, long from) throws SQLException {
     var sql =
         "SELECT product, node, body FROM messages WHERE rowid >= %s AND rowid < %s ORDER BY rowid"

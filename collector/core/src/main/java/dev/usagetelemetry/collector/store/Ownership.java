@@ -9,13 +9,16 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Keeps the files usable for the collector when root runs a command. On Windows, a file inherits
- * the rights of its folder.
+ * Sets owners and permissions so that the collector can still use its files after root has run a
+ * command. It does nothing on Windows, where a file inherits the permissions of its folder.
  */
 final class Ownership {
   private Ownership() {}
 
-  /** Gives a file the owner and the rights of the one that it is to replace. */
+  /**
+   * Gives {@code to} the owner, group and permissions of {@code from}, the file that it will
+   * replace.
+   */
   static void copy(Path from, Path to) throws IOException {
     var view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
     if (view != null) {
@@ -42,8 +45,8 @@ final class Ownership {
   }
 
   /**
-   * For a new file or folder without messages: all may read it, and it is the data folder's owner's
-   * if this user may give it away.
+   * Makes a new file or folder readable by all users, and gives it to the data folder's owner if
+   * this user may do so. Use it only for files that contain no messages.
    */
   static void makeReadable(Path file, Path dataFolder) throws IOException {
     var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
@@ -55,7 +58,8 @@ final class Ownership {
         view.setPermissions(rights);
         view.setOwner(Files.getOwner(dataFolder));
       } catch (FileSystemException notAllowed) {
-        // As on a volume that belongs to root and is shared through its group.
+        // Not being allowed to change the owner is normal, as on a volume that belongs to root and
+        // is shared through its group.
       }
     }
   }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Finds a selection in a Parquet file, and writes the file anew without it. */
+/** Deletes selected messages or fields from a Parquet file by rewriting the file. */
 final class PackedDayEraser {
   private final Connection connection;
   private final Path file;
@@ -33,7 +33,10 @@ final class PackedDayEraser {
     this.selection = selection;
   }
 
-  /** Empty if the file can stay as it is. Even an empty column has to go. */
+  /**
+   * Counts the affected messages, and returns empty if the file needs no change. A file with a
+   * column for a deleted field needs a change even if that column has no values.
+   */
   Optional<Finding> find() throws SQLException {
     var messages = count(isSelected());
     return messages > 0
@@ -80,7 +83,10 @@ final class PackedDayEraser {
         + any(SchemaField.UNKNOWN::equals, column -> column + " <> " + keptUnknown());
   }
 
-  /** A field that has changed its type has several columns. */
+  /**
+   * Returns SQL that is true if {@code condition} holds for any column of the matching fields. A
+   * field has several columns if its type has changed between releases.
+   */
   private String any(Predicate<String> fields, UnaryOperator<String> condition) {
     return columns.entrySet().stream()
         .filter(each -> fields.test(each.getKey().sentAs()))
@@ -88,12 +94,16 @@ final class PackedDayEraser {
         .collect(joining("", "(false", ")"));
   }
 
-  /** A file of an earlier release gains {@link Precision#COARSE}, while its fields still tell. */
+  /**
+   * Returns the select list for the rewritten file. It adds the column {@link Precision#COARSE} to
+   * a file of an earlier release, because the fields that this column is derived from may be
+   * deleted now.
+   */
   private List<String> keptColumns() {
     return Stream.concat(columns.values().stream(), Stream.of(Precision.COARSE))
         .distinct()
         .filter(name -> !deleted().cover(StoredColumn.sentAs(name)))
-        // A fingerprint is made from the deleted values too.
+        // Deleting a field also drops the fingerprints, which were computed from its values.
         .filter(
             name ->
                 selection instanceof Selection.Messages

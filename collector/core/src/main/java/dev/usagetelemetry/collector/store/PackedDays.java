@@ -19,11 +19,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Reads packed days as the fields of their product. A file has values as they were sent. What they
- * mean depends on the release of each row, so a schema that comes late also mends earlier days.
+ * Builds the SQL that reads Parquet files as one column for each field of a product. The files hold
+ * values as they were sent, and each row is interpreted by the schema of its release at query time.
+ * So a schema that is added late also corrects earlier days.
  */
 public final class PackedDays {
-  /** Ends the name of a column with numbers of which no schema tells the unit or the meaning. */
+  /**
+   * The suffix of a column for values of a field that changed its unit or meaning, from releases
+   * for which no schema says which one applies.
+   */
   public static final String UNASSIGNED = "_unassigned";
 
   private static final String ERA = "\"era of the row\"";
@@ -37,7 +41,7 @@ public final class PackedDays {
   private final Product product;
   private final History history;
 
-  /** The names in the union of all files. */
+  /** The alias that each stored column has in the SQL union of all files. */
   private final Map<StoredColumn, String> stored = new LinkedHashMap<>();
 
   private PackedDays(Product product) {
@@ -46,7 +50,7 @@ public final class PackedDays {
   }
 
   /**
-   * The rows of some files, as it stands in a FROM clause. A field that no file has is no column.
+   * Returns an SQL FROM item for the rows of the files. A field that is in no file gets no column.
    */
   public static String of(Connection connection, Product product, List<Path> files)
       throws SQLException {
@@ -57,7 +61,11 @@ public final class PackedDays {
         .formatted(days.columns(), Eras.number(product, version), ERA, union);
   }
 
-  /** DuckDB's own union of files would convert two types under one name, or fail. */
+  /**
+   * Returns the SQL union of the files. It groups them by their Parquet schema, and gives each
+   * combination of name and type its own alias. DuckDB's own union would convert two types under
+   * the same name, or fail.
+   */
   private String union(Connection connection, List<Path> files) throws SQLException {
     var byLayout = new LinkedHashMap<String, List<Path>>();
     for (var row : Rows.of(connection, LAYOUTS.formatted(literals(files)))) {
@@ -117,7 +125,8 @@ public final class PackedDays {
   private String value(SchemaField field, String stored) {
     var alike = history.lookalikes(field);
     if (field.kind() == Kind.WORD && !field.isListed() && alike.size() > 1) {
-      // A token and a version, which their values tell apart.
+      // Releases send either a token (a word from a fixed list) or a version under this name, so
+      // the value itself shows which field it belongs to.
       var tokens =
           alike.stream()
               .flatMap(each -> each.words().stream())
@@ -129,7 +138,10 @@ public final class PackedDays {
     return only(era -> history.owns(era, field), reported(List.of(field), stored), "NULL");
   }
 
-  /** A release that cannot report a token has not said "none". */
+  /**
+   * Returns SQL that turns a stored "none" (0, the word for none, or an empty map) into NULL in
+   * rows whose release cannot report the field. For those rows, the value is unknown.
+   */
   private String reported(List<SchemaField> fields, String value) {
     var first = fields.get(0);
     var unlessNone =
@@ -155,7 +167,7 @@ public final class PackedDays {
             .formatted(Eras.among(product, ERA, isWanted), value, otherwise);
   }
 
-  /** The type of the column of a field. */
+  /** Returns the DuckDB type of a field's column. */
   public static String typeOf(SchemaField field) {
     return StoredColumn.of(field.sentAs(), field.kind()).type();
   }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes the messages of a day as Parquet: one row for each of {@link MergedMessages}. */
+/**
+ * Packs the messages of a day into Parquet files, with one row for each result of {@link
+ * MergedMessages}.
+ */
 final class ParquetWriter {
 
   private static final String ROWS =
@@ -29,20 +32,29 @@ final class ParquetWriter {
         KV_METADATA {format: '2'})
       """;
 
-  /** After a late message, or if the clock was set back, the day already has rows. */
+  /**
+   * Adds the day's already packed rows of nodes that have no new message. Such rows exist after a
+   * late message, or if the clock was set back.
+   */
   private static final String OLDER = "UNION ALL BY NAME FROM %s ANTI JOIN %s USING (node)";
 
-  /** Levels of zstd, for a file that is kept and for a copy that is soon written again. */
+  /**
+   * The zstd level for a file that is kept. A temporary copy is soon rewritten, and uses a faster
+   * level.
+   */
   private static final int SMALL = 9;
 
   private static final int FAST = 1;
 
-  /** The members of a cluster list the same ids, which take far less space side by side. */
+  /**
+   * A sort order that puts the nodes of a cluster next to each other. They list the same member
+   * ids, which then compress far better.
+   */
   private static final String BY_CLUSTER = "list_min(map_keys(gossip)), node";
 
   private static final int ROWS_IN_A_GROUP = 122_880;
 
-  /** A group of rows is written from memory. */
+  /** Limits a Parquet row group with many columns, because a whole group is held in memory. */
   private static final int CELLS_IN_A_WIDE_GROUP = 4_000_000;
 
   private final DataFolder data;
@@ -54,9 +66,10 @@ final class ParquetWriter {
   }
 
   /**
-   * Packs a day that is over and removes its file; if anything fails, the file stays.
+   * Packs a past day into a Parquet file for each product, and removes its DuckDB file. The DuckDB
+   * file stays if any product was not packed.
    *
-   * @return the products that could not be packed, since they have no schema
+   * @return the ids of the products that could not be packed because they have no schema
    */
   List<String> pack(LocalDate day) throws SQLException, IOException {
     var unknown = new ArrayList<String>();
@@ -84,7 +97,9 @@ final class ParquetWriter {
     return unknown;
   }
 
-  /** The products that have messages in a day's file. */
+  /**
+   * Returns the ids of the products that have messages in a range of rows of a day's DuckDB file.
+   */
   static List<String> products(Connection connection, Rows.Range range) throws SQLException {
     var ids = new ArrayList<String>();
     try (var statement = connection.createStatement();
@@ -105,9 +120,10 @@ final class ParquetWriter {
   }
 
   /**
-   * Merges some messages of a product into the rows of their day.
+   * Merges a product's messages in {@code range} with the day's existing rows, and writes the
+   * result as Parquet.
    *
-   * @param rows the file with those rows; it need not exist
+   * @param rows the Parquet file with the existing rows; it need not exist
    * @param to the file to write or replace
    */
   void write(
@@ -128,7 +144,8 @@ final class ParquetWriter {
         range,
         row -> shape.addKeys(StoredJson.parse(row.getString(1))));
     var columns = new Columns(shape);
-    // Rows with many columns are too large to sort, so their messages are sorted instead.
+    // Rows with many columns are too large to sort, so in that case the JSON messages are sorted
+    // before they are split into columns.
     var isWide = columns.count() > DuckDb.MANY_COLUMNS;
     var hasClusters =
         older.isEmpty()
@@ -160,7 +177,9 @@ final class ParquetWriter {
     }
   }
 
-  /** Writes some columns of some rows in the format of a packed day. */
+  /**
+   * Writes the given columns of an SQL FROM item to a Parquet file, in the format of a packed day.
+   */
   static void write(Connection connection, List<String> columns, String from, Path file)
       throws SQLException {
     write(

@@ -6,18 +6,22 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whether a message is coarse, so that its numbers may be rounded down. A coarse message has whole
- * hours of uptime, no fraction of a second, and no version of Java. That is decided for the message
- * as it arrived: whoever removes the version of Java first writes the answer down.
+ * Decides whether a message is coarse, which means that its numbers may have been rounded down. A
+ * coarse message has an uptime of whole hours, no fraction of a second, and no Java version. The
+ * decision applies to the message as it arrived, so code that removes the Java version must record
+ * it with {@link #keep}.
  */
 public final class Precision {
 
-  /** The key in a stored message, and the column of a packed day. */
+  /** The JSON key and the Parquet column that record whether a message had rounded values. */
   public static final String COARSE = "_coarse";
 
   private static final String JAVA = "environment.javaVersion";
 
-  /** What only the text of an exact message has. Java and DuckDB read this pattern alike. */
+  /**
+   * A regular expression that matches only in the JSON of an exact (unrounded) message. It means
+   * the same in Java and in DuckDB.
+   */
   private static final String EXACT =
       String.join(
           "|",
@@ -30,16 +34,17 @@ public final class Precision {
 
   private Precision() {}
 
-  /** Whether a message has a version of Java. Ask before anything is removed from the message. */
+  /** Returns whether a message has a Java version. Call this before removing any field from it. */
   public static boolean hasJava(ObjectNode message) {
     return message.path("environment").has("javaVersion");
   }
 
   /**
-   * Marks a message as exact, if only a version of Java that was removed has shown that.
+   * Marks a message as exact (unrounded) if its Java version, which has since been removed, was the
+   * only evidence of that.
    *
-   * @param hadJava what {@link #hasJava} said before the removal
-   * @return whether the message has changed
+   * @param hadJava the result of {@link #hasJava} before fields were removed
+   * @return whether the message was changed
    */
   public static boolean keep(ObjectNode message, boolean hadJava) {
     var needsMark = hadJava && !hasJava(message) && isCoarse(message);
@@ -53,16 +58,17 @@ public final class Precision {
     return !IS_EXACT.matcher(message.toString()).find();
   }
 
-  /** Whether the message in a column of text is coarse, as SQL. */
+  /** Returns an SQL condition for whether the JSON message in a text column is coarse (rounded). */
   static String ofBody(String column) {
     return "NOT regexp_matches(%s, %s)".formatted(column, DuckDb.quoteLiteral(EXACT));
   }
 
   /**
-   * Whether a row of a packed day is coarse, as SQL; never NULL. Releases up to 1.1.0 packed no
-   * such column, so their rows are judged by the fields that they have.
+   * Returns an SQL condition, never NULL, for whether a Parquet row is coarse (rounded). Releases
+   * up to 1.1.0 stored no such column, so their rows count as coarse if they have no Java version
+   * and an uptime of whole hours.
    *
-   * @param columns the names of the rows' columns
+   * @param columns the names of the columns that the rows have
    */
   public static String ofRow(Set<String> columns) {
     UnaryOperator<String> column =

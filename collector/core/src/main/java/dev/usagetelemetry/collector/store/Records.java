@@ -9,25 +9,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rows of a query as records: each column into the next component. SQL's NULL is 0 or
- * false in a primitive, as for the sum of no rows. A list is one of whole numbers.
+ * Maps the rows of a query to Java records, column by column in the order of the components. SQL's
+ * NULL becomes 0 or false in a primitive component, which suits the sum of no rows. A list column
+ * must hold whole numbers.
  */
 public final class Records {
 
-  /** A class whose only constructor takes several columns, as that of a record does. */
+  /**
+   * Marks a class that is read like a nested record: its only constructor takes several consecutive
+   * columns of a row.
+   */
   public interface Aggregate {}
 
   private Records() {}
 
-  /** All columns of a relation. */
+  /** Reads each row of a relation, with all its columns, as a record. */
   public static <T> List<T> of(Class<T> type, Relation relation) throws SQLException {
     return of(type, relation, "*", "");
   }
 
   /**
-   * Some columns, as for {@link Relation#select}.
+   * Runs {@link Relation#select} with the given columns and clauses, and reads each row as a
+   * record.
    *
-   * @throws IllegalArgumentException if the record has more or fewer components
+   * @throws IllegalArgumentException if the number of columns does not fit the record
    */
   public static <T> List<T> of(Class<T> type, Relation relation, String columns, String clauses)
       throws SQLException {
@@ -42,7 +47,7 @@ public final class Records {
     return records;
   }
 
-  /** The one row of some aggregates. */
+  /** Computes SQL aggregates over a relation, and returns the single result row as a record. */
   public static <T> T one(Class<T> type, Relation relation, String aggregates) throws SQLException {
     return of(type, relation, aggregates, "").get(0);
   }

@@ -13,11 +13,12 @@ import java.util.UUID;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * How many messages of a product were refused. The counts are stored like the messages of a
- * product, so they pass through Kafka and OpenSearch, and expire with their day.
+ * Stores and reads the number of refused messages of each product. The counts are stored as
+ * messages of a pseudo-product, so they pass through Kafka and OpenSearch, and expire with their
+ * day.
  */
 public final class RefusedCounts {
-  /** In place of the id of a product. */
+  /** The id of the pseudo-product under which the counts are stored. */
   public static final String ID = "refused-requests";
 
   static final Product PRODUCT =
@@ -29,16 +30,16 @@ public final class RefusedCounts {
 
   private RefusedCounts() {}
 
-  /** A count, ready to be stored. */
+  /** Returns a storable message that says that {@code count} messages of a product were refused. */
   public static StoredMessage message(String product, long count) {
     var body = JsonNodeFactory.instance.objectNode().put("product", product).put("refused", count);
     return new StoredMessage(ID, UUID.randomUUID(), body.toString());
   }
 
   /**
-   * The counts of a product, by day.
+   * Returns the number of refused messages of a product, by day.
    *
-   * @param files as {@link Archive#read} gives them
+   * @param files the Parquet files by product id, as {@link Archive#read} passes them
    */
   public static Map<LocalDate, Long> of(
       Connection connection, String product, Map<String, List<Path>> files) throws SQLException {

@@ -12,8 +12,9 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that SQL can read, such as the messages of a day. A relation carries its own definition, so
- * no query depends on a view that another step must have created.
+ * An SQL subquery or temporary table together with its connection, such as the messages of a day. A
+ * relation carries its own definition, so no query depends on a view that another step must have
+ * created.
  */
 public final class Relation {
 
@@ -25,12 +26,12 @@ public final class Relation {
     this.sql = sql;
   }
 
-  /** The result of a query, which runs whenever the relation is read. */
+  /** Wraps a query, which runs again each time the relation is read. */
   public static Relation of(Connection connection, String query) {
     return new Relation(connection, "(" + query + ")");
   }
 
-  /** A table of whole numbers, which is kept until the connection is closed. */
+  /** Creates a temporary table of BIGINT columns, which lives until the connection is closed. */
   public static Relation ofNumbers(Connection connection, List<String> columns, Stream<long[]> rows)
       throws SQLException {
     var table = UUID.randomUUID().toString();
@@ -52,22 +53,24 @@ public final class Relation {
     return new Relation(connection, DuckDb.quoteIdentifier(table));
   }
 
-  /** The result of another query on the same connection. */
+  /** Returns a relation for another query on the same connection. */
   public Relation derive(String query) {
     return of(connection, query);
   }
 
-  /** Some columns and aggregates, grouped by those columns. */
+  /** Selects the given columns and aggregates, grouped by all columns that are not aggregates. */
   public Relation grouped(String columns) {
     return derive("SELECT " + columns + " FROM " + sql + " GROUP BY ALL");
   }
 
-  /** The rows that meet a condition. */
   public Relation where(String condition) {
     return derive("FROM " + sql + " WHERE " + condition);
   }
 
-  /** The same rows, computed once and kept until the connection is closed. */
+  /**
+   * Copies the rows into a temporary table, so that they are computed only once. The table lives
+   * until it is dropped or the connection is closed.
+   */
   public Relation materialized() throws SQLException {
     var table = DuckDb.quoteIdentifier(UUID.randomUUID().toString());
     try (var statement = connection.createStatement()) {
@@ -76,22 +79,22 @@ public final class Relation {
     return new Relation(connection, table);
   }
 
-  /** Frees the memory of {@link #materialized} rows that no query reads any more. */
+  /** Drops the temporary table of a {@link #materialized} relation, to free its memory. */
   public void drop() throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.execute("DROP TABLE " + sql);
     }
   }
 
-  /** The one row of some aggregates. */
+  /** Computes SQL aggregates over all rows, and returns the single result row. */
   public List<@Nullable Object> aggregate(String aggregates) throws SQLException {
     return select(aggregates, "").get(0);
   }
 
   /**
-   * Reads some columns.
+   * Runs a SELECT on this relation, and returns all rows.
    *
-   * @param clauses what follows the FROM clause, such as {@code GROUP BY 1}
+   * @param clauses the SQL after the FROM clause, such as {@code GROUP BY 1}
    */
   public List<List<@Nullable Object>> select(String columns, String clauses) throws SQLException {
     return Rows.of(connection, "SELECT " + columns + " FROM " + sql + " " + clauses);
@@ -105,17 +108,16 @@ public final class Relation {
     return select("1", "LIMIT 1").isEmpty();
   }
 
-  /** The names of its columns. */
   public Set<String> columns() throws SQLException {
     return DuckDb.columns(connection, sql).keySet();
   }
 
-  /** For a result that is too large to hold in memory. */
+  /** Returns the connection, for a caller that streams a result too large to hold in memory. */
   public Connection connection() {
     return connection;
   }
 
-  /** As it stands in a FROM clause. */
+  /** Returns the relation as an SQL FROM item. */
   @Override
   public String toString() {
     return sql;

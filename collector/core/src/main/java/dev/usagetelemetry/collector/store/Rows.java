@@ -8,15 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/** Runs a query and returns its rows. */
+/** Helpers that run a JDBC query and read its rows. */
 public final class Rows {
 
-  /** The driver holds a whole result in memory. */
+  /** Large tables are read in batches, because DuckDB's driver holds a whole result in memory. */
   private static final int AT_A_TIME = 10_000;
 
   /** The rows of a table whose {@code rowid} is at least {@code from}, and less than {@code to}. */
   record Range(long from, long to) {
-    /** All that a table has now. */
+    /** Returns the range of all rows that the table has now. */
     static Range of(Connection connection, String table) throws SQLException {
       return new Range(
           0, number(Rows.of(connection, "SELECT max(rowid) + 1 FROM " + table).get(0).get(0)));
@@ -27,7 +27,7 @@ public final class Rows {
     }
   }
 
-  /** Takes the current row of a result. */
+  /** Is called for each row, with the result set positioned on that row. */
   interface Visitor {
     void visit(ResultSet row) throws SQLException;
   }
@@ -35,9 +35,10 @@ public final class Rows {
   private Rows() {}
 
   /**
-   * Visits rows of a table in the order in which they were added, however many they are.
+   * Visits the rows of a table in insertion order. It reads them in batches, so the table may have
+   * any size.
    *
-   * @param condition which of the rows in the range, as SQL
+   * @param condition an SQL filter for the rows in the range
    */
   static void visit(
       Connection connection,

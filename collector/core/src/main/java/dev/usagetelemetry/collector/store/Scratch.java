@@ -14,9 +14,9 @@ import java.time.Instant;
 import java.util.Comparator;
 
 /**
- * A folder for the temporary files of this process alone. Two processes may work on the same data,
- * and in two containers they may even have the same number. The folder of a process that is gone is
- * removed by the next one: its lock is free then.
+ * A temporary folder that belongs to this process alone. Several processes may use the same data
+ * folder, and in containers they may even have the same process id, so ownership is shown by a file
+ * lock. A new process removes the folders whose lock is free.
  */
 public final class Scratch {
 
@@ -25,7 +25,7 @@ public final class Scratch {
 
   private final Path folder;
 
-  /** Keeps the lock for as long as this object lives. */
+  /** Never read: the reference keeps the channel, and so the file lock, alive with this object. */
   @SuppressWarnings("unused")
   private final FileChannel lock;
 
@@ -34,7 +34,10 @@ public final class Scratch {
     this.lock = lock;
   }
 
-  /** Makes one among those of other processes. */
+  /**
+   * Creates and locks a scratch folder in {@code others}, the parent of all processes' scratch
+   * folders, after removing those that are abandoned.
+   */
   static synchronized Scratch among(Path others) throws IOException {
     Files.createDirectories(others);
     try (var turn = open(others.resolve(LOCK))) {
@@ -48,10 +51,11 @@ public final class Scratch {
   }
 
   /**
-   * Makes one that only this user can read, and that goes when the process ends. It is in the
-   * system's temporary folder, unless that cannot hold DuckDB's library.
+   * Creates a private scratch folder for a process that only reads the data, and removes it at
+   * exit. It is in the system's temporary folder, unless DuckDB's library cannot be loaded from
+   * there.
    *
-   * @param others where it is in that case
+   * @param others the parent folder to use in that case
    */
   static Scratch ofAReader(Path others) {
     try {
@@ -81,7 +85,7 @@ public final class Scratch {
     try {
       remove(folder);
     } catch (IOException | UncheckedIOException stays) {
-      // The system cleans its temporary folder.
+      // Harmless: the files are temporary, and are cleaned up with the folder that contains them.
     }
   }
 
@@ -97,7 +101,7 @@ public final class Scratch {
             remove(folder);
           }
         } catch (IOException | UncheckedIOException stays) {
-          // It may belong to another user. It takes only space.
+          // The folder may belong to another user. Leaving it only costs disk space.
         }
       }
     }
@@ -105,7 +109,7 @@ public final class Scratch {
 
   private static boolean isAbandoned(Path folder) throws IOException {
     if (!Files.exists(folder.resolve(LOCK))) {
-      // Of an earlier version, which had no locks.
+      // Earlier releases made scratch folders without a lock file, so judge this folder by its age.
       var last = Files.getLastModifiedTime(folder).toInstant();
       return last.isBefore(Instant.now().minus(ABANDONED));
     }
@@ -117,7 +121,7 @@ public final class Scratch {
     }
   }
 
-  /** Removes a folder with all that is in it. */
+  /** Removes a folder recursively. */
   public static void remove(Path folder) throws IOException {
     try (var files = Files.walk(folder)) {
       for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -126,7 +130,6 @@ public final class Scratch {
     }
   }
 
-  /** The folder. */
   Path folder() {
     return folder;
   }

@@ -11,25 +11,28 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** What {@link Deletion} is to remove. */
+/** Describes what a {@link Deletion} removes: whole messages, or fields of a product. */
 public sealed interface Selection {
-  /** The id of the product; empty for all products. */
+  /** Returns the id of the selected product, or an empty string for all products. */
   String product();
 
-  /** Texts of which a selected message has at least one; none if whole days are selected. */
+  /**
+   * Returns strings of which each selected message contains at least one, for searching damaged
+   * files as plain text. The list is empty if whole days are selected.
+   */
   List<String> signs();
 
   boolean concerns(String product);
 
   boolean concerns(LocalDate day);
 
-  /** Whether it has a stored message, or a part of it. */
+  /** Returns whether the selection includes the message or one of its fields. */
   boolean matches(StoredMessage message);
 
   /**
-   * The messages that meet all conditions. An empty set is no condition.
+   * Selects the messages that meet all conditions. An empty set matches every message.
    *
-   * @param product its id; empty for all products
+   * @param product the product's id, or an empty string for all products
    */
   record Messages(String product, Set<LocalDate> days, Set<String> versions, Set<UUID> receipts)
       implements Selection {
@@ -55,15 +58,18 @@ public sealed interface Selection {
               .allMatch(field -> has(message.body(), field.getKey(), field.getValue()));
     }
 
-    /** Few messages match, so most are not parsed. */
+    /**
+     * Returns whether a JSON body has one of the values in {@code field}. A substring search comes
+     * first, so that most bodies need no parsing.
+     */
     private static boolean has(String body, String field, List<String> values) {
       return values.stream().anyMatch(body::contains)
           && values.contains(StoredJson.parse(body).path(field).stringValue(""));
     }
 
     /**
-     * The fields that it looks at, with the values that it looks for. The page shows {@code v4.4.0}
-     * as {@code 4.4.0}.
+     * Returns the values to match, by the name of the message's field. A version also matches with
+     * a leading "v", because the page shows {@code v4.4.0} as {@code 4.4.0}.
      */
     Map<String, List<String>> values() {
       var values = new TreeMap<String, List<String>>();
@@ -79,9 +85,12 @@ public sealed interface Selection {
     }
   }
 
-  /** Fields of a product, on all days and for good. */
+  /** Selects fields of a product for permanent deletion, from all past and future days. */
   record Fields(String product, DeletedFields fields) implements Selection {
-    /** Without them, a message cannot be told from others, or its counts mean nothing. */
+    /**
+     * The fields that cannot be deleted, because without them a message cannot be distinguished
+     * from others, or its counts mean nothing.
+     */
     private static final List<String> NEEDED =
         List.of(
             "day",
@@ -94,7 +103,7 @@ public sealed interface Selection {
             Precision.COARSE,
             MergedMessages.FINGERPRINTS);
 
-    /** Refuses what cannot be deleted by itself. */
+    /** Rejects required fields, and single entries of a map such as {@code components}. */
     public Fields {
       for (var needed : NEEDED) {
         if (fields.cover(needed)) {

@@ -11,22 +11,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is stored beside a message that came with a service label (contributing/decisions/0038). */
+/**
+ * The extra columns that are stored for a message with a service label
+ * (contributing/decisions/0038).
+ */
 public final class ServiceColumns {
-  /** The label. */
+  /** The column with the service label. */
   public static final String SERVICE = "_service";
 
   /**
-   * When the message arrived, in seconds since midnight. It tells a pod that was replaced from one
-   * whose report is not due yet.
+   * The column with the message's arrival time, in seconds since midnight. It distinguishes a pod
+   * that was replaced from a pod whose report is not due yet.
    */
   public static final String ARRIVED = "_arrived";
 
   private ServiceColumns() {}
 
   /**
-   * Reads files without these columns. Free SQL can open each file behind its tables, so a view
-   * would not hide them.
+   * Runs {@code reading} on temporary copies of the files that lack the service label and the
+   * arrival time. A view would not hide these columns, because a user's SQL can open the files
+   * behind it.
    */
   public static <T> T hiddenFrom(
       Archive.Reading<T> reading, Map<String, List<Path>> files, Path scratch) throws SQLException {

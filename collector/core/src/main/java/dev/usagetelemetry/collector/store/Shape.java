@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The types that the messages of a day have at one place, and the places below it. It begins with
- * the product's fields, and adds what else is stored: the process that has accepted a message may
- * have had a schema that this one lacks.
+ * A tree of the JSON paths and value types that occur in a day's messages; each instance is one
+ * path. It starts with the fields of the product's schema, and adds whatever else the messages
+ * have, because the process that accepted them may have had a schema that this process lacks.
  */
 final class Shape {
   static final String ID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
-  /** Enough to tell a version from the key of a section. */
+  /**
+   * A loose pattern for a version or commit hash, which only has to distinguish it from a field
+   * name.
+   */
   static final String VERSION = "(?:[^\".]*\\.[^\"]*|[0-9]+|[0-9a-f]{7,})";
 
   private static final Pattern IS_ID = Pattern.compile(ID);
@@ -40,7 +43,7 @@ final class Shape {
     this.allowed = allowed;
   }
 
-  /** Has the fields of a product, and no message yet. */
+  /** Returns the tree of a product's declared fields, before any message is added. */
   static Shape of(Product product) {
     var top = new Shape(List.of(), product.allowed());
     for (var field : product.fields()) {
@@ -65,12 +68,15 @@ final class Shape {
     return below.values();
   }
 
-  /** Whether a message lists fields that have lost a value. */
+  /** Returns whether any message has the list of fields whose values the intake dropped. */
   boolean hasUnknown() {
     return hasUnknown;
   }
 
-  /** Whether a value has to show which of several types it has. */
+  /**
+   * Returns whether values of several types occur at this path, so that SQL must check each value's
+   * type.
+   */
   boolean isMixed() {
     return kinds.size() + (below.isEmpty() ? 0 : 1) > 1;
   }
@@ -84,13 +90,15 @@ final class Shape {
                 allowed == null ? null : allowed.below(key)));
   }
 
-  /** Adds the types of a message, or of a section at this place. */
+  /**
+   * Adds the keys and value types of a JSON object, which is a message or its section at this path.
+   */
   void addKeys(JsonNode object) {
     for (var entry : object.properties()) {
       if (entry.getKey().equals(SchemaField.UNKNOWN)) {
         hasUnknown = true;
       } else if (entry.getKey().equals(ServiceColumns.SERVICE)) {
-        // Even if it looks like an id or a time span.
+        // A service label is always text, even if it looks like a UUID or a time span.
         below(ServiceColumns.SERVICE).kinds.add(Kind.WORD);
       } else if (!entry.getKey().equals(Precision.COARSE)) {
         below(entry.getKey()).add(entry.getValue());
@@ -110,7 +118,10 @@ final class Shape {
     }
   }
 
-  /** Null for a section, a tally or a list, whose keys get columns of their own. */
+  /**
+   * Infers the kind of a JSON value. Returns null for a section, a tally or a list, whose keys each
+   * get their own column.
+   */
   private @Nullable Kind kind(JsonNode value) {
     if (value.isBoolean()) {
       return Kind.FLAG;

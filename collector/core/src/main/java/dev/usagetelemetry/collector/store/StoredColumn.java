@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A column of a packed day: the values of one type that were sent under one name. If a file needs a
- * name twice, the second column has a number, as in {@code tls#2}.
+ * Identifies a Parquet column: the values of one type that were sent under one field name. If a
+ * file has the same name with two types, the second column gets a number, as in {@code tls#2}.
  *
- * @param sentAs the keys in a message, with dots between them
- * @param type DuckDB's
+ * @param sentAs the field's JSON path in a message, joined with dots
+ * @param type the DuckDB type
  */
 record StoredColumn(String sentAs, String type) {
   static StoredColumn of(List<String> path, Kind kind) {
@@ -26,7 +26,7 @@ record StoredColumn(String sentAs, String type) {
     return kind == Kind.MAP && path.equals(List.of("gossip")) ? "MAP(UUID, VARCHAR)" : kind.type();
   }
 
-  /** The columns of a file, with their names there. */
+  /** Returns the columns of a Parquet file, each with the name that it has in that file. */
   static Map<StoredColumn, String> in(Connection connection, Path file) throws SQLException {
     var columns = new LinkedHashMap<StoredColumn, String>();
     DuckDb.columns(connection, DuckDb.messages(List.of(file)))
@@ -34,12 +34,15 @@ record StoredColumn(String sentAs, String type) {
     return columns;
   }
 
-  /** The keys of a column in a message, from its name in a file. */
+  /** Returns the field's dotted path for a column name, by removing a suffix such as {@code #2}. */
   static String sentAs(String name) {
     return name.indexOf('#') < 0 ? name : name.replaceFirst("#\\d+$", "");
   }
 
-  /** Takes a name that is not taken yet. */
+  /**
+   * Returns a column name that is not in {@code taken}, numbered if necessary, and adds it to that
+   * set.
+   */
   String takeName(Set<String> taken) {
     var name = sentAs;
     for (var number = 2; !taken.add(name); number++) {

@@ -9,8 +9,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class StoredJson {
 
   /**
-   * The ids of a cluster's members are keys. Jackson would keep each key in a table, and copy that
-   * table for each message, which takes twenty times as long as parsing.
+   * A mapper that does not canonicalize keys. The ids of a cluster's members are JSON keys, and
+   * Jackson would keep each in a symbol table and copy that table for each message, which takes
+   * twenty times as long as parsing.
    */
   private static final JsonMapper JSON =
       new JsonMapper(
@@ -21,7 +22,7 @@ final class StoredJson {
   private StoredJson() {}
 
   /**
-   * Parses a body.
+   * Parses the body of a stored message.
    *
    * @throws JacksonException if the text is not a JSON object
    */

@@ -4,20 +4,23 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The part of a message that is kept until its day is over.
+ * A validated message, as it is stored until its day is packed into Parquet.
  *
  * @param product the id of the product
- * @param node the name under which a day merges messages: the node's pseudonym, if it has one
+ * @param node the key by which a day's messages are merged: the node's pseudonym, if it sent one
  * @param body the known fields as compact JSON
  */
 public record StoredMessage(String product, UUID node, String body) {
 
-  /** A pattern for the only part of a body in which two attempts at one message differ. */
+  /**
+   * A regular expression for the arrival time in a body, which is the only part that differs when a
+   * sender retries a message.
+   */
   static final String ARRIVAL = ",\"" + ServiceColumns.ARRIVED + "\":[0-9]+";
 
   private static final Pattern IS_ARRIVAL = Pattern.compile(ARRIVAL);
 
-  /** The body without its time of arrival, which is the same in each attempt. */
+  /** Returns the body without its arrival time, so that retries of a message have equal content. */
   public String content() {
     return IS_ARRIVAL.matcher(body).replaceFirst("");
   }

@@ -24,9 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps results of queries over the packed days of a product, in a file for each day. A result
- * counts only while its query and the files that it was read from are the same. If a file here is
- * missing, damaged or cannot be written, that costs only time.
+ * Caches the results of queries over a product's packed days, in one JSON file for each day. A
+ * cached result is used only while its query and its input files are unchanged. A cache file that
+ * is missing, damaged or unwritable costs only time.
  */
 public final class Summaries {
 
@@ -41,7 +41,10 @@ public final class Summaries {
   private final Map<Class<?>, ObjectReader> readers = new HashMap<>();
   private final Set<LocalDate> changed = new HashSet<>();
 
-  /** Notes the state of the files before any is read, so that a later change is never missed. */
+  /**
+   * Records the size and modification time of the files before any query reads them, so that a
+   * later change always invalidates the cached results.
+   */
   public Summaries(DataFolder data, String product, NavigableMap<LocalDate, Path> files) {
     this.data = data;
     this.product = product;
@@ -54,13 +57,14 @@ public final class Summaries {
   }
 
   /**
-   * Names a result. It is kept with the first of its days, and so expires with that.
+   * Identifies a cached result over the days {@code from} to {@code to}. The result is stored in
+   * the cache file of {@code from}, and so expires with that day.
    *
-   * @param query changes whenever the same files may give other rows
+   * @param query a digest that changes whenever the same files could yield other rows
    */
   public record Key<T>(Class<T> type, UUID query, LocalDate from, LocalDate to) {}
 
-  /** The rows that were kept, if they are still right. */
+  /** Returns the cached rows, or empty if there are none or they are outdated. */
   public <T> Optional<List<T>> find(Key<T> key) {
     var kept = days.computeIfAbsent(key.from(), this::read).path(key.type().getSimpleName());
     var rows = kept.path("rows").stringValue("");
@@ -70,7 +74,10 @@ public final class Summaries {
     return Optional.of(readers.computeIfAbsent(key.type(), JSON::readerForListOf).readValue(rows));
   }
 
-  /** Replaces the rows of this type. */
+  /**
+   * Caches rows in memory until {@link #save}, replacing earlier rows of the same type and first
+   * day.
+   */
   public <T> void put(Key<T> key, List<T> rows) {
     var text = JSON.writeValueAsString(rows);
     days.computeIfAbsent(key.from(), this::read)
@@ -80,7 +87,10 @@ public final class Summaries {
     changed.add(key.from());
   }
 
-  /** It covers the rows too, so damage cannot change a figure. */
+  /**
+   * Returns a digest of the query, its input files and the result rows. Including the rows ensures
+   * that a damaged cache file cannot change a figure.
+   */
   private String digest(Key<?> key, String rows) {
     var read =
         files.subMap(key.from(), true, key.to(), true).values().stream().map(stamps::get).toList();
@@ -100,7 +110,7 @@ public final class Summaries {
     }
   }
 
-  /** Writes what is new. */
+  /** Writes the changed cache files of packed days, unless the data folder is read-only. */
   public void save() {
     if (data.isReadOnly()) {
       return;
@@ -120,7 +130,8 @@ public final class Summaries {
     var incomplete = data.scratch().resolve("summary.json");
     Files.write(incomplete, JSON.writeValueAsBytes(days.get(day)));
     try {
-      // The collector has to remove the file in time, and could not if it were root's.
+      // Write the cache only as the owner of the data. The collector must remove the file when its
+      // day expires, and could not if root had written it.
       if (Files.getOwner(incomplete).equals(Files.getOwner(data.packedDay(product, day)))) {
         var file = data.summary(product, day);
         Files.createDirectories(requireNonNull(file.getParent()));

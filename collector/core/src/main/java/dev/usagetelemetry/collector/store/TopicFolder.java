@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A folder that is filled from a topic, and that knows its own place there
- * (contributing/decisions/0040).
+ * A data folder that is filled from a Kafka topic, and that stores its own offsets together with
+ * the messages (contributing/decisions/0040).
  */
 public final class TopicFolder implements TopicStore {
 
-  /** What a line of {@link #deletions} begins with. */
+  /** The prefix of a line of {@link #deletions} that describes a deleted field. */
   private static final String FIELD = "field ";
 
   private static final String MESSAGES = "messages ";
@@ -29,7 +29,6 @@ public final class TopicFolder implements TopicStore {
   private DeletedMessages deleted;
   private boolean hasFailed;
 
-  /** Opens no day yet. */
   public TopicFolder(DataFolder data, DayWriter writer, Clock clock) throws IOException {
     this.data = data;
     this.writer = writer;
@@ -48,7 +47,8 @@ public final class TopicFolder implements TopicStore {
         Disk.probe(data);
       }
       readDeletions();
-      // Day by day in the order of the topic, so that no position is ever ahead of a message.
+      // Store each run of records of the same day in topic order, so that a stored offset never
+      // lies past a message that is not stored yet.
       var from = 0;
       for (var to = 1; to <= records.size(); to++) {
         if (to == records.size() || !records.get(to).day().equals(records.get(from).day())) {
@@ -87,7 +87,10 @@ public final class TopicFolder implements TopicStore {
     return true;
   }
 
-  /** Empty for a folder that has days but no position, as a store up to 1.1.0 has left it. */
+  /**
+   * Returns the folder's Kafka offsets, or empty if it has messages but no offsets, as when release
+   * 1.1.0 or earlier filled it.
+   */
   @Override
   public Optional<TopicPosition> position() throws NotStored, IOException {
     return readPosition().get();
@@ -121,7 +124,10 @@ public final class TopicFolder implements TopicStore {
     }
   }
 
-  /** The fields, and then the messages, the latest deletion first. */
+  /**
+   * Returns a line for each deleted field, followed by a line for each deletion of messages, latest
+   * first.
+   */
   @Override
   public List<String> deletions() throws IOException {
     var lines = new ArrayList<String>();
@@ -131,13 +137,17 @@ public final class TopicFolder implements TopicStore {
     return lines;
   }
 
-  /** It removes nothing that the folder has: a backup may have been restored to undo a deletion. */
+  /**
+   * Adds another store's deletions to this folder's lists, so that they apply to messages read from
+   * now on. Data already in the folder stays, because somebody may have restored a backup to undo a
+   * deletion.
+   */
   @Override
   public void inherit(List<String> deletions) throws NotStored {
     try {
       DeletedMessages.addLines(data, after(MESSAGES, deletions));
       DeletedFieldsFile.addLines(data, after(FIELD, deletions));
-      // A day reads the list of fields when it is opened.
+      // Close the day's file, because the list of deleted fields is read only when it is opened.
       writer.close();
     } catch (IOException failure) {
       throw later(failure);
@@ -153,7 +163,10 @@ public final class TopicFolder implements TopicStore {
     return lines;
   }
 
-  /** Keeps today's file open, since the next message is for it. */
+  /**
+   * Closes the open DuckDB file, unless it is today's and no deletion is waiting. The next message
+   * will need today's file.
+   */
   @Override
   public void rest() {
     if (data.writingLock().isTaken()) {

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.store;
 
 /**
- * What Kafka says about the partitions of a topic now.
+ * The current offsets of a topic's partitions, as Kafka reports them.
  *
  * @param oldest the offset of the oldest message that each partition still has
  * @param end the offset that the next message of each partition will get
- * @param group the offsets of the consumer group, for the partitions in which Kafka may have gone
- *     back in time since the store last compared its position with them
+ * @param group the consumer group's offsets, only for partitions that may have been restored to an
+ * earlier state since the store last compared its own offsets with them
  */
 public record TopicOffsets(TopicPosition oldest, TopicPosition end, TopicPosition group) {}

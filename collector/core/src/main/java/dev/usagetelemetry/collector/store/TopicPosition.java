@@ -13,11 +13,13 @@ import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
 
 /**
- * How far a folder has read: for each partition, the offset of the next message. An open day has it
- * in the transaction of its messages, and packing moves it to a file of the folder. So a copy of
- * the folder has the place that fits its messages, and a day that is lost is read again.
+ * How far a data folder has read a Kafka topic: the offset of the next message in each partition.
  *
- * @param next by {@link #partition}
+ * <p>An unpacked day stores its offsets in the same transaction as its messages, and packing moves
+ * them to {@code topic-position.txt}. So a backup of the folder has offsets that fit its messages,
+ * and a lost day is read again.
+ *
+ * @param next the offsets, by the name from {@link #partition}
  */
 public record TopicPosition(Map<String, Long> next) {
 
@@ -30,30 +32,36 @@ public record TopicPosition(Map<String, Long> next) {
       "# Format 1. How far the packed days reach: TOPIC-ID/PARTITION=NEXT-OFFSET";
   private static final Pattern ENTRY = Pattern.compile("([^\\s=]+)=(\\d{1,18})");
 
-  /** Names a partition. The id tells a topic from an earlier one of the same name. */
+  /**
+   * Returns the name of a partition. It uses the topic's id, which distinguishes a recreated topic
+   * from an earlier topic of the same name.
+   */
   public static String partition(String topicId, int number) {
     return topicId + "/" + number;
   }
 
-  /** Whether something was read, but nothing of this topic. */
+  /** Returns whether this position has offsets, but none for the given topic. */
   public boolean isOnlyOfOtherTopicsThan(String topicId) {
     return !next.isEmpty()
         && next.keySet().stream().noneMatch(name -> name.startsWith(topicId + "/"));
   }
 
-  /** Whether a message has been read. */
+  /** Returns whether the message at this partition and offset has already been read. */
   boolean isPast(String partition, long offset) {
     return offset < next.getOrDefault(partition, 0L);
   }
 
-  /** The later of two offsets, for each partition. */
+  /** Merges two positions, taking the higher offset for each partition. */
   TopicPosition with(TopicPosition other) {
     var all = new TreeMap<>(next);
     other.next().forEach((partition, offset) -> all.merge(partition, offset, Math::max));
     return new TopicPosition(all);
   }
 
-  /** Lowers each offset that is past the limit's. Partitions that the limit lacks stay. */
+  /**
+   * Returns this position with each offset capped at the offset in {@code limit}. Partitions that
+   * {@code limit} lacks are unchanged.
+   */
   TopicPosition atMost(TopicPosition limit) {
     var lowered = new TreeMap<>(next);
     lowered.replaceAll(
@@ -61,7 +69,9 @@ public record TopicPosition(Map<String, Long> next) {
     return new TopicPosition(lowered);
   }
 
-  /** Whether any offset is past the limit's offset for the same partition. */
+  /**
+   * Returns whether any offset is higher than the offset in {@code limit} for the same partition.
+   */
   boolean exceeds(TopicPosition limit) {
     return !atMost(limit).equals(this);
   }
@@ -71,9 +81,9 @@ public record TopicPosition(Map<String, Long> next) {
   }
 
   /**
-   * Reads what {@link #entries} has written.
+   * Parses the {@code PARTITION=OFFSET} strings that {@link #entries} returns.
    *
-   * @param file that has them, for the message of a failure
+   * @param file the file that they came from, for the error message
    */
   static TopicPosition of(List<String> entries, Path file) throws IOException {
     var next = new TreeMap<String, Long>();
@@ -87,17 +97,20 @@ public record TopicPosition(Map<String, Long> next) {
     return new TopicPosition(next);
   }
 
-  /** That of the packed days. */
+  /** Reads the Kafka offsets up to which messages have been packed into Parquet files. */
   static TopicPosition ofPackedDays(DataFolder data) throws IOException {
     return of(DataFolder.lines(data.topicPosition()), data.topicPosition());
   }
 
-  /** Merges this position into that of the packed days, so that it outlives its open day. */
+  /**
+   * Merges this position into {@code topic-position.txt}, so that it survives the removal of the
+   * day's DuckDB file.
+   */
   void keepIn(DataFolder data) throws IOException {
     changeOfPackedDays(data, before -> before.with(this));
   }
 
-  /** Moves the position of the packed days back to this one, where it is further. */
+  /** Lowers the offsets in {@code topic-position.txt} that are higher than this position's. */
   void limitPackedDays(DataFolder data) throws IOException {
     changeOfPackedDays(data, before -> before.atMost(this));
   }
@@ -115,7 +128,10 @@ public record TopicPosition(Map<String, Long> next) {
     }
   }
 
-  /** That of an open day; {@link #NONE} if no topic has filled the day. */
+  /**
+   * Reads the Kafka offsets stored in a day's DuckDB file, or returns {@link #NONE} if the day was
+   * not filled from Kafka.
+   */
   static TopicPosition of(Connection day) throws SQLException {
     if (Rows.of(day, "FROM duckdb_tables() SELECT 1 WHERE table_name = 'topic_position'")
         .isEmpty()) {

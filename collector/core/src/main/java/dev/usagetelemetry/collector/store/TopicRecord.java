@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.store;
 import java.time.LocalDate;
 
 /**
- * A message in a topic.
+ * A message that was read from a Kafka topic.
  *
- * @param partition as {@link TopicPosition#partition} names it
- * @param day on which an intake received the message
+ * @param partition the partition's name from {@link TopicPosition#partition}
+ * @param day the day on which an intake process received the message
  */
 public record TopicRecord(String partition, long offset, LocalDate day, StoredMessage message) {}

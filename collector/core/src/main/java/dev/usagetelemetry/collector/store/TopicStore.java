@@ -5,58 +5,72 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where the messages of a topic go. A message that is stored twice counts once. */
+/**
+ * A destination for the messages that are read from a Kafka topic. It is idempotent: a message that
+ * is stored twice counts once.
+ */
 public interface TopicStore extends AutoCloseable {
 
   /**
-   * Stores messages. All of them are safe when it returns; if it fails, some may be.
+   * Stores messages. When the call returns, all are durable. If it throws, some may have been
+   * stored.
    *
-   * @param records in the order of each partition
-   * @throws NotStored if it may succeed later
-   * @throws IOException if somebody has to change a setting first
+   * @param records the messages, in offset order within each partition
+   * @throws NotStored if a retry may succeed
+   * @throws IOException if an operator has to change a setting first
    */
   void store(List<TopicRecord> records) throws NotStored, IOException, InterruptedException;
 
   /**
-   * Whether it keeps its own position, as a folder does. It then needs all partitions. Otherwise,
-   * several readers may share the topic.
+   * Returns whether this store keeps its own Kafka offsets, as a data folder does. Such a store
+   * must read all partitions, whereas other stores may share the topic among several consumers.
    */
   default boolean hasOwnPosition() {
     return false;
   }
 
-  /** How far it has read; empty if only the consumer group knows. */
+  /**
+   * Returns the offsets up to which this store has read, or empty if only the consumer group knows
+   * them.
+   */
   default Optional<TopicPosition> position() throws NotStored, IOException {
     return Optional.empty();
   }
 
   /**
-   * Moves the store's own position back wherever the topic may have messages before that position
-   * which the store lacks, as after Kafka was restored from a snapshot.
+   * Moves the store's own offsets back wherever the topic may have earlier messages that the store
+   * lacks, as after Kafka was restored from a snapshot.
    *
-   * @return the partitions that end before the former position, and so have lost messages
+   * @return the partitions that end before the former offset, and so have lost messages
    */
   default Set<String> rewind(TopicOffsets topic) throws NotStored, IOException {
     return Set.of();
   }
 
-  /** Notes that it will never get the messages before a position. */
+  /**
+   * Advances the store's offsets to {@code position}, because it will never get the messages before
+   * it.
+   */
   default void skipTo(TopicPosition position) throws NotStored {}
 
   /**
-   * What was deleted here, for the store that replaces this one: lines, the most important first.
+   * Returns this store's deletions as lines of text, most important first, so that a replacement
+   * store can {@link #inherit} them.
    */
   default List<String> deletions() throws IOException {
     return List.of();
   }
 
   /**
-   * Takes over the {@link #deletions} of the store that it replaces, before it reads the topic
-   * again.
+   * Takes over the {@link #deletions} of the store that this store replaces. Call it before the
+   * topic is read again.
    */
   default void inherit(List<String> deletions) throws NotStored {}
 
-  /** Lets other processes have the files that no message needs now. */
+  /**
+   * Releases the files that are not needed for the next message, so that other processes can open
+   * them.
+   */
   default void rest() {}
 
   @Override

@@ -10,13 +10,17 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Parses the column {@code body} with as few calls of {@code json_transform} as possible. One call
- * cannot read a place as two types, or two keys that differ only in case.
+ * Builds SQL that parses the JSON column {@code body} with as few calls of DuckDB's {@code
+ * json_transform} as possible. A further call is needed to read one path as a second type, or to
+ * read two keys that differ only in case.
  */
 final class Transforms {
   private final List<ObjectNode> structures = new ArrayList<>();
 
-  /** The value at a place, as SQL. It is NULL, or converted, if it has another type. */
+  /**
+   * Registers a JSON path, and returns the SQL expression for its value. A value of another type is
+   * converted, or becomes NULL.
+   */
   String value(List<String> path, String type) {
     var call = 0;
     while (call < structures.size() && !hasRoom(structures.get(call), path, type)) {
@@ -45,7 +49,10 @@ final class Transforms {
     return place.stringValue("").equals(type);
   }
 
-  /** The calls for all values so far, as columns. */
+  /**
+   * Returns the SQL select list with the {@code json_transform} calls for all paths registered so
+   * far.
+   */
   String select() {
     return IntStream.range(0, structures.size())
         .mapToObj(
@@ -55,7 +62,7 @@ final class Transforms {
         .collect(joining(", "));
   }
 
-  /** No field has a space. */
+  /** Returns the column alias for a call. The space in it avoids a clash with any field's name. */
   private static String name(int call) {
     return "\"parsed " + call + "\"";
   }

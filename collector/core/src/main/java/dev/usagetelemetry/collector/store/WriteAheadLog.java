@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * DuckDB's log of a file. Behind a short head, it has entries of 8 bytes for the length, 8 for the
- * checksum, and the content.
+ * Repairs DuckDB's write-ahead log. After a short file header, each entry of the log has 8 bytes
+ * for the length, 8 bytes for the checksum, and then the content.
  */
 final class WriteAheadLog {
 
@@ -18,9 +18,10 @@ final class WriteAheadLog {
   private WriteAheadLog() {}
 
   /**
-   * The log without a damaged entry, or cut there if the entry has no end.
+   * Returns the bytes of the log without a damaged entry. If the entry's length is invalid,
+   * everything from that entry on is cut off.
    *
-   * @param content where the content of the entry starts
+   * @param content the byte offset at which the damaged entry's content starts
    */
   static byte[] without(long content, Path log) throws IOException {
     var bytes = Files.readAllBytes(log);

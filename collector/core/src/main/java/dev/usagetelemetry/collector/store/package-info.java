@@ -1,4 +1,7 @@
-/** Stores messages with the day on which they arrived. Only a labeled message has its time too. */
+/**
+ * Stores messages by the day on which they arrived. The time of day is stored only for a message
+ * with a service label.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.store;
 
