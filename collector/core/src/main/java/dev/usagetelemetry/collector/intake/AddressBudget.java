@@ -12,8 +12,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Limits how many requests an address may send in a minute. Addresses are only in memory, for a
- * minute, and hashed with a key that changes each day and is never stored.
+ * Limits how many requests an IP address may send in a minute. Addresses are kept only in memory,
+ * for one minute, and hashed with a key that changes each day and is never stored.
  */
 public final class AddressBudget {
 
@@ -21,10 +21,12 @@ public final class AddressBudget {
   private static final long MINUTE = 60_000;
   private static final long DAY = 24 * 60 * MINUTE;
 
-  /** Further addresses in the same minute share one budget. */
+  /**
+   * Bounds the memory: once a minute has this many addresses, further requests share one counter.
+   */
   private static final int MOST_ADDRESSES = 200_000;
 
-  /** Counts of one minute. */
+  /** The request counts of one minute, by hashed address. */
   private record Minute(long number, ConcurrentHashMap<Long, AtomicInteger> counts) {}
 
   private record Key(long day, SecretKeySpec secret) {}
@@ -35,9 +37,9 @@ public final class AddressBudget {
   private volatile Key key;
 
   /**
-   * A budget for each address.
+   * Creates the rate limiter.
    *
-   * @param mostInAMinute 0 for no limit
+   * @param mostInAMinute the number of requests allowed for each address, or 0 for no limit
    */
   public AddressBudget(int mostInAMinute, Clock clock) {
     this.mostInAMinute = mostInAMinute;
@@ -45,12 +47,14 @@ public final class AddressBudget {
     this.key = newKey(clock.millis() / DAY);
   }
 
-  /** Whether one more message of this address is within its budget. */
+  /** Counts a request, and returns whether its address is still within the limit. */
   boolean allows(String address) {
     return mostInAMinute == 0 || count(address) <= mostInAMinute;
   }
 
-  /** Counts a request, and returns how many this minute has had. */
+  /**
+   * Counts a request, and returns the number of requests from its address in the current minute.
+   */
   public int count(String address) {
     var counts = counts();
     return counts
@@ -58,7 +62,7 @@ public final class AddressBudget {
         .incrementAndGet();
   }
 
-  /** Whether an address has reached its limit. Asking does not count. */
+  /** Returns whether an address has reached its limit, without counting a request. */
   public boolean isSpent(String address) {
     var counts = counts();
     var count = counts.isEmpty() ? null : counts.get(name(address, counts));

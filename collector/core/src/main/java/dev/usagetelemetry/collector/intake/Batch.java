@@ -9,24 +9,26 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The messages in a request, in any format that the agent or a relay sends. The body tells the
- * format, since an agent may be given any URL.
+ * The messages in one request, in any format that the agent or a relay sends. The format is
+ * detected from the body, because an agent may be configured with any URL.
  *
- * @param reply for when all of them are stored
+ * @param reply the response to send once all messages are stored
  */
 record Batch(List<StoredMessage> messages, Reply reply) {
 
-  /** OpenTelemetry's Collector passes a batch on when it has reached 8,192 records. */
+  /** Leaves room for a batch from OpenTelemetry's Collector, which sends at 8,192 records. */
   private static final int MOST = 10_000;
 
   private static final String FOREIGN = "not a message of usage telemetry";
 
   /**
-   * Reads a request. A bad message among good ones is left out, since no retry would mend it.
+   * Parses a request. An invalid message among valid messages is left out, because a retry would
+   * not fix it.
    *
-   * @param held counts the unpacked body, which is about as long as the messages in it
-   * @param leftOut gets the reason of each bad message, except the one that is thrown
-   * @throws RefusedRequest if it has bad messages only
+   * @param held accounts for the memory of the decompressed body, which is about as large as the
+   * parsed messages
+   * @param leftOut receives the refusal of each invalid message, except a refusal that is thrown
+   * @throws RefusedRequest if the request is unreadable or has only invalid messages
    */
   static Batch read(
       Post post,
@@ -70,7 +72,10 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     return new Batch(messages, encoding.success(records.size() - messages.size(), reason));
   }
 
-  /** The good messages. */
+  /**
+   * Returns the valid messages, and passes the refusals of the others to {@code leftOut}. If all
+   * are invalid, throws the first refusal.
+   */
   private static List<StoredMessage> messages(
       List<Envelope> envelopes,
       Post post,
@@ -81,7 +86,8 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     var refused = new ArrayList<RefusedRequest>();
     var messages = new ArrayList<StoredMessage>();
     for (var envelope : envelopes) {
-      // A tally that has lost a token lists all others, so it may be longer than the request.
+      // A stored message can be larger than the request: when a token is dropped from a tally, all
+      // other tokens are listed explicitly. That memory is accounted for too.
       var grown = 0;
       try {
         var delivery = envelope.open();

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Takes messages out of <a href="https://cloudevents.io">CloudEvents</a> 1.0. */
+/** Extracts messages from <a href="https://cloudevents.io">CloudEvents</a> 1.0. */
 final class CloudEvents {
 
   private static final String SOURCE = "/usage-telemetry/";
 
   private CloudEvents() {}
 
-  /** Whether a body is an event, or a batch of them. */
+  /** Returns whether a body is a CloudEvent or a batch of CloudEvents. */
   static boolean matches(JsonNode body) {
     return (body.isArray() ? body.path(0) : body).has("specversion");
   }
@@ -30,7 +30,7 @@ final class CloudEvents {
         product(event.path("source").stringValue("")), id.isEmpty() ? null : id, data(event));
   }
 
-  /** A relay that has kept the message as bytes passes it on in Base64. */
+  /** Returns the event's payload. A relay that has treated it as bytes forwards it in Base64. */
   private static JsonNode data(JsonNode event) throws RefusedRequest {
     var encoded = event.path("data_base64");
     if (!encoded.isString()) {
@@ -43,7 +43,7 @@ final class CloudEvents {
     }
   }
 
-  /** The product that the source of an event names; empty if it names none. */
+  /** Returns the product id in an event's {@code source}, or an empty string if there is none. */
   static String product(String source) {
     return source.startsWith(SOURCE) ? source.substring(SOURCE.length()) : "";
   }

@@ -7,10 +7,10 @@ import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 
-/** Unpacks a body that a relay has compressed. */
+/** Decompresses the body of a request, which a relay may have compressed. */
 final class Compression {
 
-  /** For the header {@code Accept-Encoding}. */
+  /** The supported compressions, as a value for the header {@code Accept-Encoding}. */
   static final String KNOWN = "gzip, deflate";
 
   private static final int PIECE = 64 * 1024;
@@ -18,9 +18,9 @@ final class Compression {
   private Compression() {}
 
   /**
-   * The body as its sender wrote it.
+   * Returns the decompressed body, or the body itself if it is not compressed.
    *
-   * @param held counts it while it grows
+   * @param held accounts for the memory of the decompressed bytes
    */
   static byte[] unpack(Post post, byte[] body, HeldBytes held) throws RefusedRequest {
     var encoding = post.encoding();
@@ -28,7 +28,8 @@ final class Compression {
       return body;
     }
     try {
-      // Measured first, so that a small body that unpacks to gigabytes takes no memory.
+      // Measure the size in a first pass, so that a small body that expands to gigabytes is refused
+      // without taking memory.
       var length = length(encoding, body, post.longestUnpacked());
       held.add(length);
       var unpacked = new byte[length];
@@ -60,7 +61,7 @@ final class Compression {
       throws IOException, RefusedRequest {
     return switch (encoding) {
       case "gzip", "x-gzip" -> new GZIPInputStream(in);
-      // OpenTelemetry's collector calls it zlib.
+      // OpenTelemetry's Collector uses the name "zlib" for deflate.
       case "deflate", "zlib" -> new InflaterInputStream(in);
       default -> throw new RefusedRequest(415, "use one of these compressions, or none: " + KNOWN);
     };

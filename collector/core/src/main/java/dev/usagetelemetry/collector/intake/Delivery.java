@@ -4,9 +4,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A message out of its envelope, not yet checked.
+ * A message that was extracted from its envelope (such as OTLP or a CloudEvent) but is not
+ * validated yet.
  *
- * @param product as the envelope names it; empty if it does not
- * @param key the same in each attempt at this message; null if the sender has none
+ * @param product the product id in the envelope, or an empty string
+ * @param key the idempotency key, which is the same in each retry; null if the sender gave none
  */
 record Delivery(String product, @Nullable String key, JsonNode message) {}

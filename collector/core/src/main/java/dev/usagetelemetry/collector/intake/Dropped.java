@@ -1,17 +1,18 @@
 package dev.usagetelemetry.collector.intake;
 
 /**
- * A value that was left out of a stored message.
+ * A value that was removed from a message before storing, because no schema allows it.
  *
- * @param field as a schema names it. Only that of an unknown field is the sender's text
+ * @param field the field's name. It is untrusted text from the sender only for an unknown field,
+ * and otherwise a name from a schema
  */
 record Dropped(Reason reason, String field) {
-  /** What no schema of the product has. */
+  /** The part of the value that no schema of the product allows. */
   enum Reason {
     UNKNOWN_FIELD,
-    /** A key of a tally or a list. */
+    /** A tally or a list has a key that no schema lists. */
     UNKNOWN_TOKEN,
-    /** A word, or a value of another type. */
+    /** A known field has a word that no schema lists, or a value of the wrong type. */
     UNKNOWN_VALUE
   }
 }

@@ -5,8 +5,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Shortens the versions that early agents sent whole, as agents do today: {@code 2.4.1-custom} is
- * {@code 2.4.1}, and a commit has twelve letters. What is cut off may name a company or a person.
+ * Shortens the full version strings that early agents sent, as current agents do themselves: {@code
+ * 2.4.1-custom} becomes {@code 2.4.1}, and a commit hash keeps twelve characters. The removed part
+ * could identify a company or a person.
  */
 final class EarlierVersions {
 
@@ -15,12 +16,18 @@ final class EarlierVersions {
 
   private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{13,40}");
 
-  /** No blank, no colon, no slash and no @: with one, a text is something else. */
+  /**
+   * Matches a version with any suffix. Text with a space, a colon, a slash or an at sign is not a
+   * version.
+   */
   private static final Pattern VERSION = Pattern.compile("v?[0-9]+\\.[\\w.+~-]*");
 
   private EarlierVersions() {}
 
-  /** The longest beginning that fits, if the text is a version. */
+  /**
+   * Returns a shortened form of a version or commit hash that {@code fits} accepts: the longest
+   * prefix of a version that ends before a separator. Returns empty for any other text.
+   */
   static Optional<String> shorten(String text, Predicate<String> fits) {
     if (COMMIT.matcher(text).matches()) {
       return Optional.of(text.substring(0, LETTERS_OF_A_COMMIT)).filter(fits);

@@ -2,14 +2,17 @@ package dev.usagetelemetry.collector.intake;
 
 import java.util.Optional;
 
-/** One item of a request. It is opened alone, so that a bad one does not spoil the others. */
+/**
+ * One item of a request, which may hold a message. Each item is parsed separately, so that an
+ * invalid item does not fail the others.
+ */
 interface Envelope {
 
   /**
-   * Takes the message out.
+   * Extracts the message.
    *
-   * @return empty for what a relay has mixed in, such as a line of a server's log
-   * @throws RefusedRequest if it is from an agent, but unreadable
+   * @return empty for a foreign item that a relay has mixed in, such as a line of a server's log
+   * @throws RefusedRequest if the item is from an agent but unreadable
    */
   Optional<Delivery> open() throws RefusedRequest;
 }

@@ -2,10 +2,10 @@ package dev.usagetelemetry.collector.intake;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what one request keeps in memory against the limit that all requests share. */
+/** Accounts for the memory that one request holds, against a limit that all requests share. */
 final class HeldBytes {
 
-  /** Of all requests that arrive or wait, packed and unpacked. */
+  /** The limit for the bodies of all requests in progress, both compressed and decompressed. */
   private static final long MOST_TOGETHER = 64L * 1024 * 1024;
 
   private final AtomicLong together;
@@ -16,9 +16,9 @@ final class HeldBytes {
   }
 
   /**
-   * Counts more bytes.
+   * Adds bytes to this request's share of memory.
    *
-   * @throws RefusedRequest if all requests together have too many now
+   * @throws RefusedRequest if all requests together now exceed the limit
    */
   void add(long bytes) throws RefusedRequest {
     own.addAndGet(bytes);
@@ -27,7 +27,7 @@ final class HeldBytes {
     }
   }
 
-  /** Gives back all that it has counted. */
+  /** Subtracts all of this request's bytes from the shared total. */
   void release() {
     together.addAndGet(-own.getAndSet(0));
   }

@@ -17,24 +17,37 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Receives messages. Each is read, stored, and answered when it is on disk. Only reading needs a
- * thread, and no reader of the page uses these threads.
+ * Receives messages over HTTP: parses each request, stores its messages, and replies once they are
+ * durable. Parsing runs on a worker pool that requests for the page do not use, and no thread waits
+ * for the disk.
  */
 public final class Intake {
 
-  /** At the pace of 1,000 messages a second, they wait for two seconds. */
+  /**
+   * The limit for requests in progress. At 1,000 messages a second, a request waits for at most two
+   * seconds.
+   */
   private static final int MOST_AT_A_TIME = 2_000;
 
-  /** Of a batch, which may have more messages than the store lets wait. */
+  /**
+   * The number of a batch's messages that are queued at once. A whole batch may exceed the store's
+   * queue.
+   */
   private static final int PORTION = 500;
 
-  /** Four, since a Kafka that is down holds each for some seconds. */
+  /**
+   * The size of the worker pool. It is at least four, because each request blocks a worker for some
+   * seconds while Kafka is down.
+   */
   private static final int WORKERS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
-  /** The sender has given up by then. */
+  /** How long a request may take to be parsed and stored. The sender has given up by then. */
   private static final long PATIENCE_SECONDS = 15;
 
-  /** Between two stored counts of refusals, so that a flood of them fills no disk. */
+  /**
+   * How often the counts of refused messages are stored. They are batched so that a flood of
+   * refusals cannot fill the disk.
+   */
   private static final long REFUSALS_MILLIS = 10_000;
 
   private final Vertx engine;
@@ -50,10 +63,10 @@ public final class Intake {
   private final AtomicLong bytesAtWork = new AtomicLong();
 
   /**
-   * Starts its workers.
+   * Creates the intake and its worker pool.
    *
-   * @param mostInAMinute messages from one address, 0 for no limit
-   * @param proxies whose headers tell the address of a sender
+   * @param mostInAMinute the number of requests allowed for each address, or 0 for no limit
+   * @param proxies the trusted proxies, whose forwarding headers give the sender's address
    */
   public Intake(
       Vertx engine,
@@ -81,24 +94,27 @@ public final class Intake {
     engine.setPeriodic(REFUSALS_MILLIS, now -> engine.executeBlocking(refusals::store));
   }
 
-  /** Stores what it has counted. Call it after the last answer. */
+  /** Stores the pending counts of refused messages. Call this at shutdown, after the last reply. */
   public void finish() {
     refusals.store().join();
   }
 
-  /** Counts a post to a path that takes no messages. */
+  /** Counts a POST to a path that accepts no messages as a refusal. */
   public void countMisdirected(Post post) {
     refusals.count(post, RefusedRequest.unknownProduct());
   }
 
-  /** Receives messages. A refusal is an answer in the sender's protocol. */
+  /**
+   * Receives and stores the messages of a request. A refusal does not fail the future, but becomes
+   * an error reply in the sender's protocol.
+   */
   public Future<Reply> receive(HttpServerRequest request, Post post) {
     return admit(request, post)
         .onFailure(failure -> refusals.count(post, Reply.refusal(failure)))
         .otherwise(failure -> failed(post, failure));
   }
 
-  /** Counts and answers a post that lacks the senders' token. */
+  /** Counts a POST without a valid sender token as refused, and returns its error reply. */
   public Reply refuseStranger(Post post, RefusedRequest refused) {
     refusals.countStranger(post, refused);
     return failed(post, refused);
@@ -142,7 +158,10 @@ public final class Intake {
     return new Batch(batch.messages(), notices.get().after(batch, post));
   }
 
-  /** Stores a portion, and the next one when that is on disk. Runs on a worker. */
+  /**
+   * Stores a chunk of the batch, starting at index {@code from}, and continues with the next chunk
+   * once it is durable. Must run on a worker thread.
+   */
   private Future<Reply> store(Batch batch, int from) throws NotStored {
     var messages = batch.messages();
     var end = Math.min(from + PORTION, messages.size());
@@ -163,12 +182,15 @@ public final class Intake {
         .compose(rest -> rest);
   }
 
-  /** The notices of the product whose messages would be posted like this. */
+  /**
+   * Returns the notices (such as security advisories) for the product that the request's path or
+   * header names.
+   */
   public Reply notices(Post asIfPosted) {
     return notices.get().of(reader.get().productOf(asIfPosted.product(), asIfPosted.named()));
   }
 
-  /** Whether it takes messages of a product. */
+  /** Returns whether the collector has a schema for the product, and so accepts its messages. */
   public boolean knows(String product) {
     return reader.get().knows(product);
   }

@@ -14,12 +14,15 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Parses the body of a request, within limits. */
+/** Parses the JSON body of a request, and enforces limits on its size and depth. */
 final class JsonBody {
 
   private static final int BAD_REQUEST = 400;
 
-  /** OpenTelemetry takes four levels for each one of a message, and eight around it. */
+  /**
+   * The nesting limit for a whole request. OTLP's JSON takes four levels for each level of a
+   * message, and eight around it.
+   */
   private static final int DEEPEST_ENVELOPE = 40;
 
   private static final int DEEPEST = 8;
@@ -31,18 +34,25 @@ final class JsonBody {
   private static final String TOO_LONG_NAME =
       "a field's name has more than %,d letters".formatted(LONGEST_NAME);
 
-  /** In bytes. Only OTLP may be longer, and that is parsed a record at a time. */
+  /**
+   * The size limit for JSON that is parsed at once. Only an OTLP request may be larger, and it is
+   * parsed one record at a time.
+   */
   static final int LONGEST = 4 * 1024 * 1024;
 
-  /** Bounds the memory of a tree. A thousand events with ordinary messages have 150,000. */
+  /**
+   * Bounds the memory of the parsed tree. A batch of 1,000 ordinary messages has 150,000 JSON
+   * tokens.
+   */
   private static final int MOST_TOKENS = 500_000;
 
-  /** Notepad and other editors put it before the text. */
+  /** Notepad and other editors put these bytes at the start of a UTF-8 file. */
   private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(UTF_8);
 
   /**
-   * A message has three levels, its longest number 19 digits and its longest text 64. An envelope
-   * may have long texts.
+   * A parser with limits that leave room for real messages, which have three levels and numbers of
+   * up to 19 digits. It allows long strings, because an envelope such as a CloudEvent may have
+   * them.
    */
   private static final JsonMapper STRICT =
       JsonMapper.builder(
@@ -67,7 +77,7 @@ final class JsonBody {
     }
     var json = withoutMark(body);
     try {
-      // Only UTF-8: Jackson would guess UTF-16 from the first bytes.
+      // Decode as UTF-8 here, because Jackson would also detect and accept UTF-16.
       var bytes = ByteBuffer.wrap(body, json.offset(), json.length());
       return STRICT.readTree(UTF_8.newDecoder().decode(bytes).toString());
     } catch (CharacterCodingException notUtf8) {
@@ -85,12 +95,17 @@ final class JsonBody {
     return hasMark ? new Slice(body, mark, body.length - mark) : new Slice(body, 0, body.length);
   }
 
-  /** No request in Protobuf begins with that byte. */
+  /**
+   * Returns whether the body starts with an opening brace, which no OTLP request in Protobuf does.
+   */
   static boolean beginsAsObject(Slice body) {
     return body.length() > 0 && body.bytes()[body.offset()] == '{';
   }
 
-  /** Not in the parser's own words, which quote the text. */
+  /**
+   * Returns a refusal with only the line and column of the error. The parser's own message is not
+   * used, because it quotes the sender's text.
+   */
   static RefusedRequest notJson(JacksonException malformed) {
     var where = malformed.getLocation();
     return new RefusedRequest(
@@ -100,7 +115,10 @@ final class JsonBody {
             : "not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr());
   }
 
-  /** The parser's words name the limit, and then its own methods. */
+  /**
+   * Translates Jackson's message about an exceeded limit, which mentions Jackson's own methods,
+   * into a reason for the sender.
+   */
   private static String limit(String words) {
     if (words.contains("nesting")) {
       return TOO_DEEP;
@@ -112,7 +130,10 @@ final class JsonBody {
     return TOO_LONG_NAME;
   }
 
-  /** Holds a message to its own limits, which are less than those of an envelope. */
+  /**
+   * Checks the depth and the string lengths of a single message, whose limits are stricter than
+   * those of the whole request.
+   */
   static void requireSmall(JsonNode message) throws RefusedRequest {
     if (depth(message) > DEEPEST) {
       throw new RefusedRequest(BAD_REQUEST, TOO_DEEP);

@@ -15,11 +15,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Leaves in a message only what a release of its product can send. The message then lists the
- * fields that have lost a value, so that nobody takes them for absent or for zero.
+ * Removes from a message every value that no release of its product can send. It lists the affected
+ * fields in the message, so that they count as unknown rather than as absent or zero.
  */
 final class KnownFields {
-  /** The state of a member of a cluster that is there, but in a state that no schema lists. */
+  /**
+   * Replaces a cluster member's state that no schema lists, so that the member is still counted.
+   */
   private static final String NO_STATE = "Unknown";
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -31,7 +33,7 @@ final class KnownFields {
 
   private KnownFields() {}
 
-  /** Changes the message, and returns what it has lost. */
+  /** Removes the values that the product does not allow from {@code message}, and returns them. */
   static List<Dropped> keep(ObjectNode message, Product product) {
     var known = new KnownFields();
     known.keepKeys(message, product.allowed(), "");
@@ -47,7 +49,9 @@ final class KnownFields {
         : lost.field();
   }
 
-  /** Whether a value is a version, or a section or a list that has one. */
+  /**
+   * Returns whether a value, or one of its direct children, is a string that starts like a version.
+   */
   private static boolean hasVersion(JsonNode value) {
     return Stream.concat(Stream.of(value), value.valueStream())
         .anyMatch(each -> VERSION.matcher(each.stringValue("")).lookingAt());
@@ -64,7 +68,8 @@ final class KnownFields {
       var name = path.isEmpty() ? key : path + "." + key;
       var isToken = !path.isEmpty() && isToken(key);
       if (below == null) {
-        // A token is a word, which may not even be named.
+        // An unknown key of a tally or list is data from the sender, so only its parent's path is
+        // recorded, never the key itself.
         var isWord = isToken || (!path.isEmpty() && isList(allowed));
         dropped.add(
             isWord
@@ -90,7 +95,7 @@ final class KnownFields {
   }
 
   private static boolean fits(JsonNode value, Allowed allowed) {
-    // In this order, so that the validator never computes with a huge number.
+    // Check isPlain first, so that the schema validator never computes with a huge number.
     return PlainValues.isPlain(value) && allowed.accepts(value);
   }
 
@@ -128,8 +133,9 @@ final class KnownFields {
   }
 
   /**
-   * A missing token means "none", but a later schema may list the one that was dropped. So this
-   * tally says which tokens it really lacked.
+   * Adds an explicit zero or "none" for each known token that the sender did not send. It is needed
+   * after a token was dropped from this tally: a missing token then no longer means "none", because
+   * a later schema may list the dropped token.
    */
   private static void markUnsent(ObjectNode tally, Allowed allowed, Set<String> sent) {
     var zero = NODES.numberNode(0);

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts a kind of loss in {@code /metrics}, and logs it at most once an hour for each product and
- * reason.
+ * Counts one kind of loss, such as refused messages or dropped values, in {@code /metrics}, and
+ * logs it at most once an hour for each product and reason.
  */
 final class LossLog {
   private static final Duration BETWEEN = Duration.ofHours(1);
@@ -38,7 +38,7 @@ final class LossLog {
     this.log = log;
   }
 
-  /** Lets the counters of a product begin at 0: Prometheus sees no increase in a new series. */
+  /** Registers a product's counters at 0, because Prometheus sees no increase in a new series. */
   void expect(String product, Enum<?>[] reasons) {
     for (var reason : reasons) {
       counter(series(product, reason)).increment(0);
@@ -54,9 +54,10 @@ final class LossLog {
   }
 
   /**
-   * Counts one.
+   * Counts one loss, and logs {@code line} unless this product and reason were logged within the
+   * hour.
    *
-   * @param product never a sender's text, so that the number of series is bounded
+   * @param product must never be text from a sender, so that the number of series is bounded
    */
   void count(String product, Enum<?> reason, Supplier<String> line) {
     var series = series(product, reason);
@@ -71,7 +72,7 @@ final class LossLog {
   private synchronized boolean isDue(Series series) {
     var now = clock.instant();
     var until = quietUntil.getOrDefault(series, now);
-    // A clock that is set back does not lengthen the hour.
+    // The second condition keeps a clock that was set back from extending the quiet hour.
     if (now.isBefore(until) && !now.plus(BETWEEN).isBefore(until)) {
       return false;
     }

@@ -9,15 +9,18 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 
 /**
- * Receives the body of a request, which has a limited size and time. The rest of a refused one is
- * read and dropped, since a sender that still writes would not see the answer.
+ * Receives the body of a request, with limits on its size and time. After a refusal, the rest of
+ * the body is read and discarded, because a sender that is still writing would not see the reply.
  */
 final class MessageBody {
 
-  /** In bytes: a cluster of 10,000 nodes. An ordinary message has about one thousand. */
+  /**
+   * The size limit for a body, enough for the message of a cluster of 10,000 nodes. An ordinary
+   * message has about 1,000 bytes.
+   */
   static final int LONGEST = 512 * 1024;
 
-  /** An agent gives up after ten seconds. */
+  /** How long the body may take to arrive. An agent gives up after the same time. */
   private static final long PATIENCE_MILLIS = 10_000;
 
   private final HttpServerRequest request;
@@ -33,10 +36,10 @@ final class MessageBody {
   }
 
   /**
-   * The body, or a {@link RefusedRequest}.
+   * Returns a future for the complete body, which fails with a {@link RefusedRequest} past a limit.
    *
-   * @param longest in bytes
-   * @param held counts it; whoever gets the body releases that
+   * @param longest the size limit in bytes
+   * @param held accounts for the body's memory. If the future succeeds, the caller must release it
    */
   static Future<Buffer> of(HttpServerRequest request, Vertx engine, int longest, HeldBytes held) {
     var body = new MessageBody(request, longest, held);
@@ -45,7 +48,7 @@ final class MessageBody {
             PATIENCE_MILLIS,
             late -> {
               body.refuse(new RefusedRequest(408, "the message took too long to arrive"));
-              // Once the answer is written.
+              // Abort the request a second later, when the reply has been written.
               engine.setTimer(1_000, answered -> body.stop());
             });
     request.handler(body::add);
@@ -89,7 +92,10 @@ final class MessageBody {
     }
   }
 
-  /** Ends a request that still arrives. Others may share its connection, or follow on it. */
+  /**
+   * Aborts a request whose body is still arriving. HTTP/2 resets only the stream, because other
+   * requests may share the connection; HTTP/1 has to close the connection.
+   */
   private void stop() {
     if (request.isEnded()) {
       return;

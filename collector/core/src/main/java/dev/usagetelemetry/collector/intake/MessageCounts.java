@@ -8,7 +8,10 @@ final class MessageCounts {
 
   private final MeterRegistry registry;
 
-  /** The same count under the name of 1.0.0-rc.1, which alerts may use. */
+  /**
+   * The total under the metric name that release 1.0.0-rc.1 used, which users' alerts may still
+   * need.
+   */
   private final Counter formerName;
 
   MessageCounts(MeterRegistry registry) {
@@ -20,12 +23,11 @@ final class MessageCounts {
             .register(registry);
   }
 
-  /** Lets the counter of a product begin at 0. */
+  /** Registers a product's counter at 0, so that Prometheus sees its first increase. */
   void expect(String product) {
     registry.counter("telemetry.messages", "product", product).increment(0);
   }
 
-  /** Counts a message of a known product. */
   void count(String product) {
     registry.counter("telemetry.messages", "product", product).increment();
     formerName.increment();

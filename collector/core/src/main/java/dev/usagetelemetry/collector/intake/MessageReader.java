@@ -16,8 +16,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads a message from a request's body. Keeps only the values that a release of its product can
- * send.
+ * Validates a message and turns it into a {@link StoredMessage}, with only the values that a
+ * release of its product can send.
  */
 public final class MessageReader {
 
@@ -28,7 +28,7 @@ public final class MessageReader {
   private final UnknownFields unknown;
   private final ServiceLabels labels;
 
-  /** Stores no service labels. */
+  /** Creates a reader that drops service labels. */
   public MessageReader(Products products, UnknownFields unknown) {
     this(products, unknown, new ServiceLabels(false, new SimpleMeterRegistry(), Clock.systemUTC()));
   }
@@ -40,18 +40,20 @@ public final class MessageReader {
     this.labels = labels;
   }
 
-  /** The ids of the products whose messages it takes. */
   List<String> productIds() {
     return products.all().stream().map(Product::id).toList();
   }
 
-  /** Lets the counters of what a product's messages lose begin at 0. */
+  /** Registers a product's counters of dropped values and dropped labels at 0. */
   void expect(String product) {
     unknown.expect(product);
     labels.expect(product);
   }
 
-  /** Reads a synthetic message: the first one loads classes for seconds on a busy machine. */
+  /**
+   * Warms up by reading a synthetic message, because the first read loads classes, which takes
+   * seconds on a busy machine.
+   */
   void prepare() {
     for (var product : products.all().stream().limit(1).toList()) {
       try {
@@ -59,21 +61,25 @@ public final class MessageReader {
             JsonBody.parse("{\"version\":\"1.0.0\",\"uptime\":\"00:00:01\"}".getBytes(UTF_8));
         read(product, "", new Delivery("", null, body), notALoss -> {});
       } catch (RefusedRequest alsoReadsIt) {
-        // Its schema may know neither field.
+        // The product's schema may have neither field. A refusal has loaded the classes just as
+        // well.
       }
     }
   }
 
   /**
-   * Reads a message as it is, without an envelope.
+   * Reads a bare JSON message that has no envelope such as OTLP.
    *
-   * @throws RefusedRequest if the bytes are not a message
+   * @throws RefusedRequest if the bytes are not a valid message
    */
   public StoredMessage read(String productId, byte[] body) throws RefusedRequest {
     return read(productId, productId, "", new Delivery("", null, JsonBody.parse(body)));
   }
 
-  /** The id of the product that a request without a message names; empty if it is not known. */
+  /**
+   * Returns the id of the product that a request names in its path or header. Returns empty if the
+   * product is unknown, or if the two disagree.
+   */
   Optional<String> productOf(String inPath, String inHeader) {
     try {
       var nothing = new Delivery("", null, JsonNodeFactory.instance.objectNode());
@@ -83,17 +89,16 @@ public final class MessageReader {
     }
   }
 
-  /** Whether it takes messages of a product. */
   boolean knows(String productId) {
     return products.find(productId).isPresent();
   }
 
   /**
-   * Reads a message.
+   * Finds the message's product, and validates the message against that product's schemas.
    *
-   * @param inPath the product that the URL names; empty if none
-   * @param inHeader the product that the header names; empty if none
-   * @param service the label that the request has; empty if none
+   * @param inPath the product id in the URL, or an empty string
+   * @param inHeader the product id in the request's header, or an empty string
+   * @param service the request's service label, or an empty string
    */
   StoredMessage read(String inPath, String inHeader, String service, Delivery delivery)
       throws RefusedRequest {

@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** IP addresses in networks such as {@code 10.0.0.0/8}. Looks up no name. */
+/** A set of IP networks such as {@code 10.0.0.0/8}. It never does a DNS lookup. */
 public final class Networks {
 
   private final List<IpSubnetFilterRule> rules;
@@ -18,9 +18,9 @@ public final class Networks {
   }
 
   /**
-   * Reads addresses and networks.
+   * Parses IP addresses and networks in CIDR notation.
    *
-   * @throws IllegalArgumentException if one of them is neither
+   * @throws IllegalArgumentException if an entry is neither
    */
   public static Networks of(List<String> networks) {
     return new Networks(networks.stream().map(String::strip).map(Networks::rule).toList());
@@ -40,7 +40,7 @@ public final class Networks {
         "\"" + network + "\" is not an address or a network such as 10.0.0.0/8");
   }
 
-  /** Whether this is the text of an IP address in one of the networks. */
+  /** Returns whether the text is an IP address within one of the networks. */
   public boolean contain(@Nullable String address) {
     var parsed = address == null ? null : NetUtil.createInetAddressFromIpAddressString(address);
     return parsed != null && contain(parsed);

@@ -10,12 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers with a product's notices, but only those who ask for them. */
+/**
+ * Builds the HTTP replies that carry a product's notices (such as security advisories). Only
+ * senders that ask for notices get them.
+ */
 public final class NoticeReplies {
 
   private static final String HEADER = "Usage-Telemetry-Notices";
 
-  /** OTLP's answer to a success is an empty object, to which a receiver may add keys. */
+  /**
+   * The length of OTLP's reply to a full success: an empty object, to which the notices may be
+   * added as keys. A longer reply reports rejected records, and must not be replaced.
+   */
   private static final int LONGEST_EMPTY = "{}".length();
 
   private final NoticeDocuments documents;
@@ -28,7 +34,11 @@ public final class NoticeReplies {
     return "true".equalsIgnoreCase(headers.get(HEADER));
   }
 
-  /** The answer for when a batch is stored. An agent sends one message, and a relay any number. */
+  /**
+   * Returns the reply for a stored batch: the notices if an agent asked for them, and otherwise the
+   * batch's own reply. An agent sends a single message in JSON, whereas a relay may send any
+   * number.
+   */
   Reply after(Batch batch, Post post) {
     var isOfAnAgent =
         post.asksForNotices()
@@ -45,17 +55,23 @@ public final class NoticeReplies {
         .map(NoticeReplies::reply);
   }
 
-  /** One of the files that {@code publish} writes. */
+  /**
+   * Returns a reply with the product's notice file, the same file that the command {@code publish}
+   * writes.
+   */
   public Reply file(String product) {
     return reply(requireNonNull(documents.files().get(product), product));
   }
 
   private static Reply reply(String text) {
-    // The same URL may be that of the page.
+    // Forbid caching, because the same URL may also serve the page.
     return Reply.document(200, "application/json", text).with("Cache-Control", "no-store");
   }
 
-  /** The answer to a person who asks, without a message. */
+  /**
+   * Returns the reply to a request for a product's notices that carries no message, or a refusal if
+   * the product is unknown.
+   */
   public Reply of(Optional<String> product) {
     return product
         .map(id -> documents.about(id, List.of()).map(NoticeReplies::reply).orElse(Reply.ACCEPTED))

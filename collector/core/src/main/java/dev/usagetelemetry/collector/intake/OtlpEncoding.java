@@ -5,12 +5,12 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * An encoding of <a href="https://opentelemetry.io/docs/specs/otlp/#otlphttp">OTLP/HTTP</a>. A
- * request is cut into slices first, and each is parsed alone: as one tree, a large request would
+ * request is first cut into slices, which are parsed separately. As one tree, a large request would
  * take a hundred times its size in memory, and one foreign record could make all of it unreadable.
  */
 sealed interface OtlpEncoding permits OtlpJson, OtlpProtobuf {
 
-  /** The fields that lead from a request to its records. */
+  /** The fields of OTLP's nested structure that lead from a request down to its log records. */
   enum Field {
     RESOURCE_LOGS,
     RESOURCE,
@@ -19,20 +19,24 @@ sealed interface OtlpEncoding permits OtlpJson, OtlpProtobuf {
     LOG_RECORDS
   }
 
-  /** Gets the values of a field. */
+  /** Is called with the unparsed bytes of each value of a field. */
   interface Visitor {
     void visit(Slice value) throws RefusedRequest;
   }
 
   /**
-   * What the collector takes from a log record.
+   * The parts of an OTLP log record that the collector uses.
    *
-   * @param event its name; empty if it has none
-   * @param body as plain JSON, with null for a kind of value that no message has
+   * @param event the event name, or an empty string
+   * @param body the record's body as plain JSON, with null for types of value that the agent never
+   * sends
    */
   record LogEntry(String event, Optional<String> uid, JsonNode body) {}
 
-  /** Visits each value of a field, and skips all other fields. */
+  /**
+   * Visits each value of {@code field} in the OTLP object {@code owner}, and skips all other
+   * fields.
+   */
   void forEach(Slice owner, Field field, Visitor visitor) throws RefusedRequest;
 
   Optional<String> attributeOfResource(Slice resource, String key) throws RefusedRequest;
@@ -42,17 +46,20 @@ sealed interface OtlpEncoding permits OtlpJson, OtlpProtobuf {
   /**
    * Parses a log record.
    *
-   * @param uidKey of the attribute that identifies it
+   * @param uidKey the key of the attribute that holds the record's unique id
    */
   LogEntry entry(Slice logRecord, String uidKey) throws RefusedRequest;
 
   /**
-   * The answer to a request that was understood.
+   * Returns OTLP's success reply, which is a partial success if records were rejected.
    *
-   * @param reason of one of the rejected records; not used if there is none
+   * @param reason why one of the records was rejected; ignored if {@code rejected} is 0
    */
   Reply success(int rejected, String reason);
 
-  /** The answer with a {@code google.rpc.Status}: a relay drops any other reason. */
+  /**
+   * Returns an error reply with the reason in a {@code google.rpc.Status}, because a relay discards
+   * a reason in any other form.
+   */
   Reply failure(int status, String reason);
 }

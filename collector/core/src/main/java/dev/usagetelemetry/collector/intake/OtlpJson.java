@@ -15,8 +15,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * OTLP in <a href="https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding">JSON</a>,
- * which differs from the JSON that Protobuf's library reads.
+ * Reads and answers OTLP in its <a
+ * href="https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding">JSON encoding</a>, which
+ * differs from the JSON that Protobuf's library reads.
  */
 final class OtlpJson implements OtlpEncoding {
 
@@ -26,10 +27,15 @@ final class OtlpJson implements OtlpEncoding {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,19}");
 
-  /** Of what is only skipped. Each level takes a little memory. */
+  /**
+   * The nesting limit while JSON is only skipped over, because even then each level takes memory.
+   */
   private static final int DEEPEST = 1_000;
 
-  /** Reads UTF-8 only, for which it knows the offsets in bytes. */
+  /**
+   * Creates the parsers that cut a request into slices. They read only UTF-8, the only encoding for
+   * which Jackson reports byte offsets.
+   */
   private static final JsonFactory SKIPPING =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CHARSET_DETECTION)
@@ -38,7 +44,7 @@ final class OtlpJson implements OtlpEncoding {
 
   private OtlpJson() {}
 
-  /** Whether a body is a request with log records. */
+  /** Returns whether a body is an OTLP logs request in JSON. */
   static boolean matches(Slice body) {
     try (var in = parser(body)) {
       return in.nextToken() == JsonToken.START_OBJECT && findValue(in, Field.RESOURCE_LOGS);
@@ -76,7 +82,10 @@ final class OtlpJson implements OtlpEncoding {
         ObjectReadContext.empty(), slice.bytes(), slice.offset(), slice.length());
   }
 
-  /** Moves to the value of a field, or to the end of the object. */
+  /**
+   * Advances the parser to the value of {@code field} and returns true, or to the end of the object
+   * and returns false.
+   */
   private static boolean findValue(JsonParser in, Field field) {
     var wanted =
         switch (field) {

@@ -7,16 +7,22 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the agents' messages among the log records of OpenTelemetry, in either encoding. */
+/** Finds the agents' messages among the log records of an OTLP request, in JSON or Protobuf. */
 final class OtlpLogs {
 
   private static final String SCOPE = "dev.usagetelemetry";
   private static final String EVENT = "dev.usagetelemetry.message";
 
-  /** Resources, scopes and records together. A relay's batch has about 8,192 records. */
+  /**
+   * The limit for a request's resources, scopes and records together. A relay's batch has about
+   * 8,192 records.
+   */
   private static final int MOST_PARTS = 100_000;
 
-  /** In bytes, of what is parsed at once. The longest message has less, even in OTLP's JSON. */
+  /**
+   * The size limit for one resource, scope or record. The largest message is smaller, even in
+   * OTLP's JSON.
+   */
   private static final int LONGEST_PART = 1024 * 1024;
 
   private final OtlpEncoding encoding;
@@ -30,9 +36,9 @@ final class OtlpLogs {
   }
 
   /**
-   * One for each record.
+   * Returns an unparsed envelope for each log record in the body.
    *
-   * @param key of the request, null if it has none
+   * @param key the request's idempotency key, or null
    */
   static List<Envelope> open(OtlpEncoding encoding, Slice body, @Nullable String key)
       throws RefusedRequest {
@@ -76,7 +82,10 @@ final class OtlpLogs {
     String read(Slice part) throws RefusedRequest;
   }
 
-  /** Empty if it cannot be read, since it may be a foreign service's. */
+  /**
+   * Returns the name in the first slice, or an empty string if it is missing or unreadable. A batch
+   * can hold other services' records, which must not fail the request.
+   */
   private static String name(List<Slice> given, NameReader reader) {
     try {
       return given.isEmpty() ? "" : reader.read(small(given.get(0)));
@@ -103,7 +112,8 @@ final class OtlpLogs {
       }
       return Optional.empty();
     }
-    // A relay drops the agent's headers, but keeps the attributes of its record.
+    // Prefer the record's uid as the idempotency key, because a relay drops the agent's HTTP
+    // headers but keeps the record's attributes.
     var own = entry.uid().orElse(key == null ? null : key + "/" + place);
     return isMessage(scope, entry)
         ? Optional.of(new Delivery(product, own, entry.body()))
@@ -111,8 +121,9 @@ final class OtlpLogs {
   }
 
   /**
-   * The name of a service does not tell: a server's own log has it too. Some relays drop the name
-   * of the event, and some the scope as well.
+   * Returns whether a log record is an agent's message. It checks the event name, or else the
+   * scope, or else the body, because some relays drop the first two. The service name would not do,
+   * because the server's ordinary log records have it too.
    */
   private static boolean isMessage(String scope, LogEntry entry) {
     if (!entry.event().isEmpty()) {

@@ -21,7 +21,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** OTLP in Protobuf, which relays send by default, read with OpenTelemetry's own classes. */
+/**
+ * Reads and answers OTLP in Protobuf, which relays send by default, with OpenTelemetry's own
+ * classes.
+ */
 final class OtlpProtobuf implements OtlpEncoding {
 
   static final OtlpProtobuf INSTANCE = new OtlpProtobuf();
@@ -30,7 +33,10 @@ final class OtlpProtobuf implements OtlpEncoding {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** The only field of {@code google.rpc.Status} that OTLP uses; its library has 2 MB. */
+  /**
+   * The field number of {@code message} in {@code google.rpc.Status}, the only field that OTLP
+   * uses. Writing it directly avoids a library of 2 MB.
+   */
   private static final int MESSAGE_OF_STATUS = 2;
 
   private OtlpProtobuf() {}
@@ -80,7 +86,7 @@ final class OtlpProtobuf implements OtlpEncoding {
         entry.getEventName(), attribute(entry.getAttributesList(), uidKey), value(entry.getBody()));
   }
 
-  /** The parser stops at 100 levels. */
+  /** Parses a slice as Protobuf. The library itself refuses more than 100 levels of nesting. */
   private static <T> T parse(Parser<T> parser, Slice slice) throws RefusedRequest {
     try {
       return parser.parseFrom(slice.bytes(), slice.offset(), slice.length());

@@ -6,17 +6,20 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** The fields of a message that tell its product from others: those in its profile's sections. */
+/**
+ * The product-specific fields of a message, which help to recognize its product: all fields outside
+ * the sections that every product has.
+ */
 final class OwnFields {
 
-  /** The agent adds them to the message of every product. */
+  /** The sections that the agent adds to the message of every product. */
   private static final Set<String> COMMON = Set.of("environment", "components");
 
   private record Field(String section, String key) {
 
     boolean isIn(Product product) {
       var allowed = product.allowed().below(section);
-      // A section without keys is a map, whose keys are not in the schema.
+      // A section without declared keys is a map, so any key may belong to it.
       return allowed != null && (!allowed.hasKeys() || allowed.below(key) != null);
     }
   }

@@ -3,8 +3,9 @@ package dev.usagetelemetry.collector.intake;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds values that pass a JSON Schema but are in no real message. To a schema, {@code 1e999} and
- * {@code 1.0} are whole numbers, and a pattern may end before a line feed as well as after it.
+ * Rejects values that pass a JSON Schema but occur in no real message: numbers that are not written
+ * as a {@code long}, and text with anything but visible ASCII. To a schema, {@code 1e999} and
+ * {@code 1.0} are integers, and a pattern also matches text with a trailing line feed.
  */
 final class PlainValues {
 

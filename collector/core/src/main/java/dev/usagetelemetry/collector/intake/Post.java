@@ -8,16 +8,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the collector takes from a request, besides its body.
+ * What the collector takes from the path and the headers of a POST request.
  *
- * @param product as the path names it; empty if it does not
- * @param isAtLogsPath whether the path ends as OpenTelemetry's exporters make it
- * @param named the product as the header names it; empty if it does not
- * @param encoding its {@code Content-Encoding}
- * @param type its {@code Content-Type}
- * @param key the same in each attempt; null if it has none
- * @param source of a CloudEvent whose attributes a relay has moved into headers
- * @param service the label of all its messages, not yet checked; empty if it has none
+ * @param product the product id in the path, or an empty string
+ * @param isAtLogsPath whether the path ends with {@code /v1/logs}, as with OpenTelemetry's
+ * exporters
+ * @param named the product id in the header, or an empty string
+ * @param encoding the {@code Content-Encoding}
+ * @param type the {@code Content-Type}
+ * @param key the idempotency key, which is the same in each retry, or null
+ * @param source the source of a CloudEvent whose attributes a relay has moved into headers
+ * @param service the unvalidated service label for all its messages, or an empty string
  */
 public record Post(
     String product,
@@ -30,7 +31,10 @@ public record Post(
     String service,
     boolean asksForNotices) {
 
-  /** In bytes, packed or not: as much as OpenTelemetry's Collector takes itself. */
+  /**
+   * The size limit for an OTLP request, compressed or not. OpenTelemetry's Collector has the same
+   * limit.
+   */
   private static final int LONGEST_OTLP = 20 * 1024 * 1024;
 
   public static Post of(String product, boolean isAtLogsPath, MultiMap headers) {
@@ -55,7 +59,10 @@ public record Post(
     return type.startsWith(OtlpProtobuf.TYPE);
   }
 
-  /** The encoding in which the sender expects an answer, if the head shows that it speaks OTLP. */
+  /**
+   * Returns the OTLP encoding for the reply, or empty if neither the content type nor the path
+   * indicates OTLP.
+   */
   Optional<OtlpEncoding> otlp() {
     if (isProtobuf()) {
       return Optional.of(OtlpProtobuf.INSTANCE);
@@ -63,12 +70,15 @@ public record Post(
     return isAtLogsPath ? Optional.of(OtlpJson.INSTANCE) : Optional.empty();
   }
 
-  /** In bytes, as the body arrives. */
+  /** Returns the size limit for this request's body as it is sent, before decompression. */
   int longest() {
     return otlp().isPresent() ? LONGEST_OTLP : MessageBody.LONGEST;
   }
 
-  /** In bytes. A relay puts the messages of many servers into one request. */
+  /**
+   * Returns the size limit for the decompressed body. It is higher than the limit for one message,
+   * because a relay puts the messages of many servers into one request.
+   */
   int longestUnpacked() {
     return otlp().isPresent() ? LONGEST_OTLP : JsonBody.LONGEST;
   }

@@ -10,18 +10,27 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds the product that a message is stored as, and never takes it for another one. A request can
- * name it in its path, in a header field and in an envelope.
+ * Decides which product a message belongs to, and refuses a message that was posted to another
+ * product's URL. A request can name the product in its path, in a header and in an envelope.
  */
 final class ProductFinder {
 
-  /** A server that has no profile, and whose operator has named it: it can be any product. */
+  /**
+   * The product id that an agent sends for a server that has no profile but was named by its
+   * operator. Such a server can be any product.
+   */
   private static final String NAMED_BY_OPERATOR = "named-in-the-settings";
 
-  /** A server that the agent does not recognize. No schema without a profile's id is for it. */
+  /**
+   * The product id that an agent sends for a server that it does not recognize. Such a message
+   * never fits an older schema that names no profile.
+   */
   private static final String UNRECOGNIZED = "jvm";
 
-  /** One may be a field that a vendor has added to its copy of a profile. */
+  /**
+   * How many fields a schema must lack before a message counts as another product's. One is not
+   * enough, because a vendor may have added a field to its copy of a profile.
+   */
   private static final int FOREIGN_FIELDS = 2;
 
   private final Products products;
@@ -35,14 +44,16 @@ final class ProductFinder {
   }
 
   /**
-   * The product of a message.
+   * Returns the product of a message.
    *
-   * @param inPath empty if the path names none
-   * @param inHeader empty if the header names none, as with agents up to 1.0.0-rc.2
-   * @throws RefusedRequest if it is unknown, or not the one that the path is for
+   * @param inPath the product id in the URL, or an empty string
+   * @param inHeader the product id in the header, or an empty string, as from agents up to
+   * 1.0.0-rc.2
+   * @throws RefusedRequest if the product is unknown, or is not the product in the path
    */
   Product find(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
-    // Earlier releases took an envelope at any URL, and servers are set up that way.
+    // The product in an envelope wins over the path, because earlier releases accepted an envelope
+    // at any URL, and servers are still configured that way.
     var ofEnvelope = products.find(delivery.product());
     if (ofEnvelope.isPresent()) {
       return ofEnvelope.get();
@@ -63,7 +74,10 @@ final class ProductFinder {
     return product;
   }
 
-  /** The product of a profile, if a vendor has given it exactly one other name. */
+  /**
+   * Returns the product whose schema was made from this profile, if there is exactly one. A vendor
+   * may have given that product another id than its profile has.
+   */
   private Optional<Product> renamed(String profile) {
     var all = byProfile.getOrDefault(profile, List.of());
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
@@ -81,7 +95,9 @@ final class ProductFinder {
               .anyMatch(release -> release.profile().equals(Optional.of(named)))
           || (isRenamed && named.equals(NAMED_BY_OPERATOR));
     }
-    // An older schema may be that of any profile, and may lack the fields of later releases.
+    // This older schema names no profile, so it could belong to any, and it may lack the fields of
+    // later releases. Accept the message unless it names another known product and the schema lacks
+    // more than half of its fields.
     var other = known.find(named).filter(each -> !each.name().equals(product.name()));
     var fields = OwnFields.of(message);
     return !named.equals(UNRECOGNIZED)
@@ -89,9 +105,10 @@ final class ProductFinder {
   }
 
   /**
-   * Whether a message that names no product is evidently another one's: that one's schema has all
-   * of its fields, and this one's lacks several. Only an older agent sends such a message, so a
-   * schema that is new enough to name its profile cannot be behind it.
+   * Returns whether a message that names no product clearly belongs to another product: that
+   * product's schema has all of its fields, and this product's schema lacks several. Only old
+   * agents send such messages, so a schema that is new enough to name its profile cannot simply be
+   * out of date.
    */
   private boolean hasFieldsOfAnother(Product product, JsonNode message) {
     var fields = OwnFields.of(message);

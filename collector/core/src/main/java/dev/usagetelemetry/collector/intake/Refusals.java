@@ -15,12 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Makes refused messages visible: in {@code /metrics}, in the log, and as stored counts for the
- * page.
- */
+/** Reports refused messages in {@code /metrics}, in the log, and as stored counts for the page. */
 final class Refusals {
-  /** In place of a product that the request does not name, or that has no schema. */
+  /**
+   * The metric's product label for a request that names no product, or a product without a schema.
+   */
   private static final String NO_PRODUCT = "unknown";
 
   private enum Reason {
@@ -74,13 +73,14 @@ final class Refusals {
     losses.expect(product, Reason.values());
   }
 
-  /** Counts a message, or a request that was not read. */
+  /** Counts one refused message, or one request that was refused as a whole. */
   void count(Post post, RefusedRequest refused) {
     count(post, refused, Reason.of(refused.status()));
   }
 
   /**
-   * The same for a post without the token. It is not stored, so a stranger cannot change the page.
+   * Counts a POST without a valid sender token. This count is not stored, so that an unauthorized
+   * sender cannot change the page.
    */
   void countStranger(Post post, RefusedRequest refused) {
     count(post, refused, Reason.UNAUTHORIZED);
@@ -105,8 +105,8 @@ final class Refusals {
   }
 
   /**
-   * Stores the counts since the last call. Those that cannot be stored wait for the next one. No
-   * thread waits for the result, since a deletion may hold the store for minutes.
+   * Stores the refusal counts since the last call, and keeps a count that cannot be stored for the
+   * next call. Does not block, because a deletion may hold the store for minutes.
    */
   synchronized CompletableFuture<?> store() {
     var pending = new ArrayList<CompletableFuture<?>>();

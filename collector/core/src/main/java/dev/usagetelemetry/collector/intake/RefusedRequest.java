@@ -3,10 +3,16 @@ package dev.usagetelemetry.collector.intake;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A request that is not served. Gives the sender one reason, but repeats no value. */
+/**
+ * Thrown to refuse a request with an HTTP status and a one-line reason. The reason never quotes a
+ * value from the request.
+ */
 public final class RefusedRequest extends Exception {
 
-  /** A reason that an agent puts into its own words: it logs no text from the network. */
+  /**
+   * A machine-readable reason for a response header. The agent logs its own text for each code,
+   * because it never logs text from the network.
+   */
   enum Code {
     UNKNOWN_PRODUCT("unknown-product"),
     OTHER_PRODUCT("other-product");
@@ -39,7 +45,7 @@ public final class RefusedRequest extends Exception {
     this.product = product;
   }
 
-  /** The same, once the message is known to be of a product that has a schema. */
+  /** Returns a copy of this refusal that is attributed to a known product. */
   RefusedRequest of(String id) {
     return new RefusedRequest(status, reason, code, id);
   }
@@ -68,7 +74,6 @@ public final class RefusedRequest extends Exception {
     return new RefusedRequest(503, "too busy, try again later");
   }
 
-  /** The answer's HTTP status. */
   public int status() {
     return status;
   }
@@ -77,7 +82,6 @@ public final class RefusedRequest extends Exception {
     return Optional.ofNullable(code);
   }
 
-  /** In one line. */
   public String reason() {
     return reason;
   }

@@ -10,30 +10,26 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The answer to a request. Repeats nothing of the request.
- *
- * @param status of HTTP
- */
+/** An HTTP response. It never echoes anything from the request. */
 public record Reply(int status, Map<String, String> headers, Buffer body) {
 
-  /** The message is stored. */
+  /** The reply for a message that was stored. */
   static final Reply ACCEPTED = new Reply(204, Map.of(), Buffer.buffer());
 
   private static final String TYPE = "Content-Type";
   private static final String REFUSAL = "Usage-Telemetry-Refusal";
   private static final String TEXT = "text/plain; charset=utf-8";
 
-  /** The sender may try again. */
+  /** The statuses after which the sender may retry. */
   private static final Set<Integer> LATER = Set.of(408, 429, 503);
 
-  /** A reason in one line. */
+  /** Returns a plain-text reply of one line, such as the reason for a refusal. */
   public static Reply text(int status, String line) {
     return new Reply(status, Map.of(TYPE, TEXT), Buffer.buffer(line + "\n"))
         .withAdvice(RetryDelay.AGENT);
   }
 
-  /** Adds the header that tells a sender what to do after this status. */
+  /** Adds {@code Retry-After} or {@code Accept-Encoding} if the status calls for that header. */
   private Reply withAdvice(RetryDelay delay) {
     if (status == 415) {
       return with("Accept-Encoding", Compression.KNOWN);
@@ -46,7 +42,7 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
         405, Map.of(TYPE, TEXT, "Allow", methods), Buffer.buffer("use " + methods + "\n"));
   }
 
-  /** Something to read. */
+  /** Returns a reply with a document of the given content type, which clients must revalidate. */
   public static Reply document(int status, String type, String text) {
     return document(status, type, text.getBytes(UTF_8));
   }
@@ -58,13 +54,16 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
         Buffer.buffer(body));
   }
 
-  /** Any failure but a refusal may pass. */
+  /**
+   * Returns the error reply for a failure. Any failure other than a {@link RefusedRequest} may be
+   * temporary, and gets 503.
+   */
   public static Reply failed(Throwable failure) {
     var refused = refusal(failure);
     return text(refused.status(), refused.reason()).withCodeOf(refused);
   }
 
-  /** The same for a sender that speaks OTLP. */
+  /** Returns the error reply for a failure, in the format that an OTLP sender expects. */
   static Reply failed(Throwable failure, OtlpEncoding encoding) {
     var refused = refusal(failure);
     return encoding
@@ -89,7 +88,7 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
     return new Reply(status, Map.copyOf(all), body);
   }
 
-  /** Answers, unless the sender is gone. */
+  /** Sends this reply, unless the response has already ended or the connection is closed. */
   public void to(HttpServerRequest request) {
     var response = request.response();
     if (response.ended() || response.closed()) {

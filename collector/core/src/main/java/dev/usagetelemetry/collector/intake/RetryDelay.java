@@ -2,22 +2,24 @@ package dev.usagetelemetry.collector.intake;
 
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Tells a sender when to retry: each at another time, or all would come back at once. */
+/**
+ * Picks a random value for {@code Retry-After}, so that refused senders do not all come back at
+ * once.
+ */
 enum RetryDelay {
   /**
-   * An agent waits for up to a quarter longer, and gives up on a message 15 minutes after its first
-   * attempt.
+   * The longest delay for an agent, which adds up to 25% to it and gives up on a message 15 minutes
+   * after the first attempt.
    */
   AGENT(700),
   /**
-   * OpenTelemetry's Collector drops a batch as soon as a wait would end more than 300 seconds after
-   * its first attempt. This leaves it several.
+   * The longest delay for a relay. OpenTelemetry's Collector drops a batch as soon as a wait would
+   * end more than 300 seconds after the first attempt, and this value allows several attempts.
    */
   RELAY(60);
 
   private static final int SHORTEST = 20;
 
-  /** In seconds. */
   private final int longest;
 
   RetryDelay(int longest) {

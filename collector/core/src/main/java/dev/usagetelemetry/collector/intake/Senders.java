@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the address that a request comes from. Each proxy adds the address that it sees at the end
- * of a header, so only what trusted proxies have added is known: the list counts from the right, up
- * to the first address that is none of them. A sender can write everything left of that.
+ * Finds the IP address of a request's sender behind trusted proxies. Each proxy appends the address
+ * that it sees to a forwarding header, so the list is read from the right, up to the first address
+ * that is not a trusted proxy. A sender can forge everything to the left of that.
  */
 public final class Senders {
 
-  /** RFC 7239. */
+  /** Matches the parameter {@code for} of a {@code Forwarded} header (RFC 7239). */
   private static final Pattern FOR =
       Pattern.compile("(?:^|;)\\s*for\\s*=\\s*(\"[^\"]*\"|[^;\\s]*)", Pattern.CASE_INSENSITIVE);
 
@@ -26,7 +26,7 @@ public final class Senders {
   }
 
   /**
-   * The sender's address, or a proxy's if it does not tell one.
+   * Returns the sender's address, or the address of a trusted proxy that does not forward it.
    *
    * @param peer the address at the other end of the connection
    */
@@ -61,7 +61,10 @@ public final class Senders {
     return hops;
   }
 
-  /** Proxies write {@code 192.0.2.1:4711} and {@code [2001:db8::1]:4711} too. */
+  /**
+   * Strips the port from a forwarded address such as {@code 192.0.2.1:4711} or {@code
+   * [2001:db8::1]:4711}.
+   */
   private static String withoutPort(String hop) {
     var text = hop.strip().toLowerCase(Locale.ROOT);
     if (text.startsWith("[")) {

@@ -7,9 +7,12 @@ import java.time.ZoneOffset;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Decides which service labels are stored. A message that loses its label is stored without. */
+/**
+ * Decides whether a message's service label is stored: only with {@code --own-fleet}, and only if
+ * it is valid. Otherwise the message is stored without its label.
+ */
 public final class ServiceLabels {
-  /** As the agent's. */
+  /** The syntax of a valid service label, the same as the agent enforces. */
   private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/-]{0,63}");
 
   private enum Reason {
@@ -37,7 +40,10 @@ public final class ServiceLabels {
     losses.expect(product, Reason.values());
   }
 
-  /** Adds a label to a message that is about to be stored, and says whether it has. */
+  /**
+   * Adds the service label and the arrival time to a message if the label may be stored, and
+   * returns whether it did.
+   */
   boolean add(String label, String product, ObjectNode message) {
     if (label.isEmpty()) {
       return false;

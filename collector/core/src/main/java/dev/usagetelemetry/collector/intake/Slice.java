@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.intake;
 
 import java.util.Arrays;
 
-/** A part of a request's body, not yet parsed. */
+/** A range of bytes in a request's body that has not been parsed yet. */
 final class Slice {
 
   private final byte[] bytes;
@@ -15,7 +15,7 @@ final class Slice {
     this.length = length;
   }
 
-  /** The whole body. */
+  /** Returns the backing array with the whole body, not just this slice. */
   byte[] bytes() {
     return bytes;
   }
@@ -28,7 +28,7 @@ final class Slice {
     return length;
   }
 
-  /** A part of it, counted from its own beginning. */
+  /** Returns a sub-slice, with {@code from} relative to the start of this slice. */
   Slice part(int from, int partLength) {
     return new Slice(bytes, offset + from, partLength);
   }

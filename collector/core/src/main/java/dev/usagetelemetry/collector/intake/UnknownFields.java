@@ -4,8 +4,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts the values that no schema allows, by product and reason, and by field. Anybody can make up
- * names, so it keeps a hundred and counts all further ones as "other".
+ * Counts the dropped values that no schema allows, by product and reason, and by field name.
+ * Senders can invent any number of names, so only the first 100 get their own metric series, and
+ * the rest count as "other".
  */
 public final class UnknownFields {
 

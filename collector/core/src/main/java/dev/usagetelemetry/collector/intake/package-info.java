@@ -1,4 +1,4 @@
-/** Turns requests into messages that may be stored. */
+/** Turns HTTP requests into validated messages that can be stored. */
 @NullMarked
 package dev.usagetelemetry.collector.intake;
 

@@ -14,15 +14,19 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * Notices changes of files and folders by looking at them. The system's events would miss a network
- * drive, and a ConfigMap, in which only a link to a hidden folder changes.
+ * Detects changes to files and folders by polling their attributes. File system events would miss
+ * changes on a network drive, and in a Kubernetes ConfigMap, where only a link to a hidden folder
+ * changes.
  */
 public final class FileWatch {
   private final List<Path> paths;
   private long reported;
   private long seen;
 
-  /** Looks at once, so make it before the files are read. */
+  /**
+   * Records the current state of the paths. Create the watch before reading the files, so that no
+   * change is missed.
+   */
   public FileWatch(List<Path> paths) {
     this.paths = List.copyOf(paths);
     this.seen = look();
@@ -30,8 +34,8 @@ public final class FileWatch {
   }
 
   /**
-   * True once for each change, when two calls in a row have seen the same: half of a download may
-   * be a valid list.
+   * Returns true once for each change, but only when two calls in a row have seen the same state.
+   * That waits for a download to finish, since half of a file may look like a valid list.
    */
   public boolean hasChanged() {
     var before = seen;
@@ -68,8 +72,9 @@ public final class FileWatch {
   }
 
   /**
-   * Only Unix's ctime shows new rights, and a copy that keeps the size and the time. A pipe can be
-   * read only once.
+   * Returns the attributes that reveal a change. On Unix they include ctime, which alone shows new
+   * permissions or a copy that keeps the size and modification time. A pipe gets no attributes,
+   * because it cannot be read a second time.
    */
   private static Map<String, Object> attributes(Path file) throws IOException {
     var view =

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for news so often that a change takes effect within a minute, even if reading it takes half
- * of that.
+ * Checks for changed files in the background, often enough that a change takes effect within a
+ * minute even if reloading takes half a minute.
  */
 public final class Polling {
   private static final Logger LOG = LoggerFactory.getLogger(Polling.class);
@@ -14,7 +14,7 @@ public final class Polling {
 
   private Polling() {}
 
-  /** Begins, on a thread that ends with the process. */
+  /** Starts a daemon thread that runs the check every few seconds. */
   public static void start(Runnable look) {
     var thread = new Thread(() -> repeat(look), "reload");
     thread.setDaemon(true);

@@ -1,4 +1,4 @@
-/** Reads changed files again while the collector runs. */
+/** Reloads changed files while the collector runs. */
 @NullMarked
 package dev.usagetelemetry.collector.reload;
 

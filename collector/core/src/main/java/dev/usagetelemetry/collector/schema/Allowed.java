@@ -18,8 +18,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What any release of a product may send at one place in a message. Releases that agree share a
- * rule, so their number costs a message nothing.
+ * A tree of validation rules; each instance holds what any release of a product may send at one
+ * JSON path. Identical rules of several releases are kept once, so validation does not get slower
+ * with the number of releases.
  */
 public final class Allowed {
   private static final SchemaRegistry REGISTRY =
@@ -34,7 +35,7 @@ public final class Allowed {
 
   private Allowed() {}
 
-  /** For the top of a message. */
+  /** Builds the rules of all releases, and returns the root, which is for a whole message. */
   static Allowed by(List<ReleaseSchema> releases) {
     var top = new Allowed();
     var compiled = new HashMap<JsonNode, Schema>();
@@ -61,7 +62,10 @@ public final class Allowed {
     }
   }
 
-  /** A schema that a person has written may refer to definitions at its top. */
+  /**
+   * Returns a field's schema as a standalone rule without annotations. If it has a {@code $ref}, as
+   * a schema that a person has written may, the document's definitions are copied into it.
+   */
   private static JsonNode alone(JsonNode schema, JsonNode document) {
     var rule = schema.deepCopy();
     if (rule instanceof ObjectNode object) {
@@ -75,22 +79,25 @@ public final class Allowed {
     return rule;
   }
 
-  /** Whether a release has a section, a tally or a list here. */
+  /**
+   * Returns whether any release has an object with declared keys (a section, a tally or a list) at
+   * this path.
+   */
   public boolean hasKeys() {
     return hasKeys;
   }
 
-  /** Their keys, of all releases. */
+  /** Returns the keys that any release declares at this path. */
   public Set<String> keys() {
     return Collections.unmodifiableSet(below.keySet());
   }
 
-  /** Null if no release has this key. */
+  /** Returns the rules for a child key, or null if no release has that key. */
   public @Nullable Allowed below(String key) {
     return below.get(key);
   }
 
-  /** Whether a release has a field here that can have this value. */
+  /** Returns whether any release has a field at this path that allows the value. */
   public boolean accepts(JsonNode value) {
     if (value.isString() && words.contains(value.stringValue())) {
       return true;

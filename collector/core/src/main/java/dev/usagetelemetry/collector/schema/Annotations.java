@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What JSON Schema has no keyword for, such as a unit: the constants in the {@code $defs} of a
- * field. Schemas up to 1.0.0-rc.2 have them only as {@code key=value} pairs in a {@code $comment}.
- * Unknown keys and values are ignored, since a later agent may write more.
+ * A schema's metadata for which JSON Schema has no keyword, such as a field's unit. It is stored as
+ * constants in {@code $defs}, or in schemas up to 1.0.0-rc.2 as {@code key=value} pairs in {@code
+ * $comment}. Unknown keys and values are ignored, because a later agent may write more.
  */
 record Annotations(Map<String, String> values) {
 
-  /** Of two schemas that have the same key, the later one counts. */
+  /** Reads the annotations of the schemas. If several have the same key, the last schema wins. */
   static Annotations of(JsonNode... schemas) {
     var values = new HashMap<String, String>();
     for (var schema : schemas) {
@@ -42,7 +42,7 @@ record Annotations(Map<String, String> values) {
     return Optional.ofNullable(values.get(key));
   }
 
-  /** The constant whose name, in lower case, is the value of the key. */
+  /** Returns the enum constant whose lower-case name is the value of the annotation {@code key}. */
   <T extends Enum<T>> Optional<T> value(String key, T[] constants) {
     return Stream.of(constants)
         .filter(each -> has(key, each.name().toLowerCase(Locale.ROOT)))

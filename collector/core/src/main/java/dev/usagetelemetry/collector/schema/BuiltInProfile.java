@@ -3,10 +3,11 @@ package dev.usagetelemetry.collector.schema;
 import java.util.List;
 
 /**
- * What the build has taken from a built-in profile, also from one that has no schema.
+ * Facts about one of the agent's built-in profiles, extracted at build time. They exist even for a
+ * profile that has no schema.
  *
- * @param packages their URLs
- * @param parts the ids of the products that it says it may contain
- * @param isPlatform whether it is a framework or a container
+ * @param packages the product's package URLs (purls)
+ * @param parts the ids of the products that the profile says this product may contain
+ * @param isPlatform whether the product is a framework or a container
  */
 public record BuiltInProfile(List<String> packages, List<String> parts, boolean isPlatform) {}

@@ -3,12 +3,13 @@ package dev.usagetelemetry.collector.schema;
 import java.util.Map;
 
 /**
- * What a collector knows without being told. Its build makes this from the agent's profiles, so the
- * core takes it as an argument.
+ * The products that the collector knows without {@code --schema}. The build generates this data
+ * from the agent's profiles, so the core module receives it as an argument.
  *
- * @param schemas their texts, by the id of their product
- * @param components the names, by id, of the profiles that report only inside another product
- * @param profiles all of them, by id
+ * @param schemas the text of each JSON Schema, by product id
+ * @param components the display names, by id, of the profiles that report only as part of another
+ * product
+ * @param profiles all built-in profiles, by id
  */
 public record BuiltIns(
     Map<String, String> schemas,

@@ -7,28 +7,30 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The fields of a product that were deleted for good. No schema has them, so they are neither
- * stored nor shown.
+ * The fields of a product that were permanently deleted. They are removed from its schemas, so they
+ * are neither stored nor shown.
  *
- * @param names such as {@code configuration.engine}; that of a section or a tally stands for all
- *     that is in it
+ * @param names dotted paths such as {@code configuration.engine}. The name of a section or a tally
+ * covers everything in it
  */
 public record DeletedFields(List<String> names) {
   public static final DeletedFields NONE = new DeletedFields(List.of());
 
   private static final String PROPERTIES = "properties";
 
-  /** Whether a field is one of them, or a part of one. */
+  /**
+   * Returns whether a field was deleted, either by its own name or as part of a deleted section.
+   */
   public boolean cover(String field) {
     return names.stream().anyMatch(name -> field.equals(name) || field.startsWith(name + "."));
   }
 
-  /** Whether any of them was in a section. */
+  /** Returns whether any deleted field belongs to this section. */
   public boolean areIn(String section) {
     return names.stream().anyMatch(name -> name.startsWith(section + "."));
   }
 
-  /** Changes a message, and says whether that was needed. */
+  /** Removes the deleted fields from a message, and returns whether the message changed. */
   public boolean removeFromMessage(ObjectNode message) {
     var hasChanged = false;
     for (var name : names) {
@@ -48,8 +50,9 @@ public record DeletedFields(List<String> names) {
   }
 
   /**
-   * The text of a schema without them, also in its earlier releases: a schema lists a field's
-   * tokens. It is the same text if it has none of them.
+   * Returns a schema's text without the deleted fields, also in its earlier releases, because a
+   * schema reveals a field's possible values. Returns the text unchanged if it has none of those
+   * fields.
    */
   public String removeFromSchema(String text) {
     if (names.isEmpty()) {
@@ -79,8 +82,8 @@ public record DeletedFields(List<String> names) {
   }
 
   /**
-   * The schema of one release, without the sections that have lost all their fields. They would be
-   * taken for maps.
+   * Returns a release's schema without the sections whose fields have all been deleted. An empty
+   * section would be mistaken for a map.
    */
   JsonNode withoutEmptySections(JsonNode release) {
     if (names.isEmpty()) {

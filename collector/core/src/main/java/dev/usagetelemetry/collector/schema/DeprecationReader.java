@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds JSON Schema's keyword {@code deprecated} at flags, counts, tallies and tokens. */
+/** Finds the flags, counts, tallies and tokens that a JSON Schema marks as {@code deprecated}. */
 final class DeprecationReader {
 
   private DeprecationReader() {}
 
-  /** In the order of the schema. */
+  /** Returns the deprecations of one release's schema, in the order of its fields. */
   static List<Deprecation> read(JsonNode document, List<SchemaField> fields) {
     var found = new ArrayList<Deprecation>();
     var tallies = SchemaField.tallies(fields);

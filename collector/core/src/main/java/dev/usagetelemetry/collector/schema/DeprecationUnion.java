@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The deprecations of several releases. The newest release that has a feature decides, so a removed
- * one stays deprecated.
+ * Combines the deprecations of all releases of a product. The newest release that has a feature
+ * decides whether it is deprecated, so a deprecated feature stays deprecated after its removal.
  */
 final class DeprecationUnion {
   private DeprecationUnion() {}
 
-  /** Those of the newest release first. */
+  /**
+   * Returns the deprecations of all releases, starting with the newest release.
+   *
+   * @param releases the releases, oldest first
+   */
   static List<Deprecation> of(List<ReleaseSchema> releases, FieldUnion union) {
     var found = new ArrayList<Deprecation>();
     var fields = union.fields();

@@ -13,21 +13,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A range of versions whose messages are read alike. It ends where the next one begins.
+ * A range of a product's versions whose messages are interpreted with the same schemas. An era ends
+ * where the next era begins.
  *
- * @param from the numbers of its first version; none for messages without a version
- * @param releases that may have sent such a message, by their place in the history
- * @param isCertain whether no release without a schema is to be expected in it
+ * @param from the numbers of the era's first version; empty for the era of messages without a
+ * version
+ * @param releases the indexes, in the product's history, of the releases whose schemas may apply
+ * @param isCertain false if the range may include releases for which no schema is known
  */
 public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
   /**
-   * Its group has the numbers of a version, in Java and in DuckDB. A candidate or a snapshot counts
-   * as its release.
+   * A regular expression, valid in Java and in DuckDB, whose first group captures the dotted
+   * numbers of a version. So a release candidate or a snapshot counts as its release.
    */
   public static final String NUMBERS =
       "^(?:[a-z]+-)?v?([0-9]{1,9}(?:\\.[0-9]{1,9}){0,5})(?:$|[-.+_])";
 
-  /** Shorter versions are filled up with zeros. */
+  /** How many numbers of a version are compared. Shorter versions are padded with zeros. */
   public static final int LENGTH = 6;
 
   static final Comparator<List<Long>> ORDER =
@@ -35,7 +37,10 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
 
   private static final Pattern VERSION = Pattern.compile(NUMBERS);
 
-  /** None if the schema names no version. */
+  /**
+   * Returns the zero-padded numbers of a release's version, or an empty list if its schema names no
+   * version.
+   */
   static List<Long> numbers(ReleaseSchema release) {
     var version = VERSION.matcher(release.version().orElse(""));
     return version.find()
@@ -48,11 +53,13 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
   }
 
   /**
-   * All eras of a product, in order. A release stands for its later patches. Any other version may
-   * be like the release before it or the one after it.
+   * Divides a product's versions into eras, in ascending order. A release's schema also applies to
+   * its later patch versions. Any other version may match the release before it or the release
+   * after it.
    *
-   * @param undated releases without a version that need not be older than those with one
-   * @param isComplete whether the product has had no other release
+   * @param undated the indexes of releases without a version that may be newer than those with a
+   * version
+   * @param isComplete whether the product has had no releases other than these
    */
   static List<Era> of(List<ReleaseSchema> releases, Set<Integer> undated, boolean isComplete) {
     var byVersion = new TreeMap<List<Long>, Set<Integer>>(ORDER);

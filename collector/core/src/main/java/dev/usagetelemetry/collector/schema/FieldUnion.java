@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The fields of several releases, each once. Two types or units under one name are two fields: the
- * newer one keeps the name.
+ * The union of the fields of several releases. If releases use one name with different types or
+ * units, these become separate fields: the newest keeps the name, and the others get a suffix.
  */
 final class FieldUnion {
-  /** What makes a field, or a whole tally or list, the same in two releases. */
+  /** The key by which a field, or a whole tally or list, counts as the same in two releases. */
   private record Identity(String sentKey, String type) {}
 
   private record Member(Identity owner, List<String> sentAs, String type) {}
@@ -26,15 +26,15 @@ final class FieldUnion {
   private final Map<Identity, String> endings = new HashMap<>();
   private final Map<Member, SchemaField> fields = new LinkedHashMap<>();
 
-  /** DuckDB ignores the case of a name. */
+  /** The column names in use. The set ignores case, as DuckDB does. */
   private final Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
   private final List<Map<String, SchemaField>> byRelease = new ArrayList<>();
 
   /**
-   * Unites them.
+   * Builds the union.
    *
-   * @param releases the oldest first
+   * @param releases the releases, oldest first
    */
   FieldUnion(List<ReleaseSchema> releases) {
     taken.addAll(List.of("day", "node"));
@@ -50,12 +50,15 @@ final class FieldUnion {
     Collections.reverse(byRelease);
   }
 
-  /** Those of the newest release first. */
+  /** Returns the fields of all releases, starting with the fields of the newest release. */
   List<SchemaField> fields() {
     return List.copyOf(fields.values());
   }
 
-  /** The fields of a release as its schema has them, by their column in the union. */
+  /**
+   * Returns the fields of the release with this index as its own schema declares them, by their
+   * column name in the union.
+   */
   Map<String, SchemaField> of(int release) {
     return byRelease.get(release);
   }
@@ -86,7 +89,10 @@ final class FieldUnion {
     return List.copyOf(path);
   }
 
-  /** Takes a name, with an ending if another field has it. */
+  /**
+   * Reserves a column name, and returns the suffix that makes it unique: empty if the name was
+   * free, and otherwise {@code _type} with a number if necessary.
+   */
   private String ending(String name, String type) {
     var ending = "";
     for (var number = 1; !taken.add(name + ending); number++) {

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Turns keys into headings: {@code environment.coreCount} is "Environment: core count". A key has
- * lost the spelling of names such as JGroups or TLS, so it is taken from the product's
- * descriptions.
+ * Turns field keys into headings for the page: {@code environment.coreCount} becomes "Environment:
+ * core count". A camel-case key has lost the spelling of names such as JGroups or TLS, so that
+ * spelling is looked up in the descriptions of the product's fields.
  */
 public final class Headings {
 
@@ -24,13 +24,19 @@ public final class Headings {
 
   private static final Pattern EARLIER_TYPE = Pattern.compile("(.+?)_(.+)");
 
-  /** A capital that no start of a sentence explains. */
+  /** Matches a capitalized word in the middle of a sentence, which is therefore a proper name. */
   private static final Pattern NAME = Pattern.compile("(?<=[a-z,] )[A-Z][a-z0-9]+\\b");
 
-  /** The longest run of a key's words that may be one name, as in {@code zooKeeper}. */
+  /**
+   * How many consecutive words of a key may form one name, as the two words of {@code zooKeeper}
+   * do.
+   */
   private static final int JOINED = 3;
 
-  /** Abbreviations that a description often spells out. */
+  /**
+   * The spellings of common abbreviations, which a field's description may lack because it spells
+   * them out.
+   */
   private static final List<String> COMMON =
       List.of(
           "API", "CDI", "CORS", "CPU", "EJB", "HTTP", "HTTPS", "ID", "IO", "Java", "JDBC",
@@ -61,21 +67,21 @@ public final class Headings {
     COMMON.forEach(word -> spellings.put(lower(word), word));
   }
 
-  /** The heading of a field, with that of its section. */
+  /** Returns the heading of a field, prefixed with the heading of its section. */
   public String of(SchemaField field) {
     var path = field.path();
     if (path.equals(List.of("gossip"))) {
-      // The key is EventStoreDB's word, which other vendors do not know.
+      // "gossip" is EventStoreDB's term, which other vendors would not understand.
       return "Members of the cluster";
     } else if (path.size() == 1) {
       return capitalized(words(path.get(0), field.about()));
     }
     var key = String.join(".", path.subList(1, path.size()));
-    // The vendor has spelled its tokens.
+    // A token of a tally or list keeps the vendor's own spelling.
     return ofSection(path.get(0)) + ": " + (field.isListed() ? key : words(key, field.about()));
   }
 
-  /** The heading of a field, a token or a whole tally. */
+  /** Returns the heading of a deprecated field, token or tally. */
   public String of(Deprecation deprecation) {
     var field = deprecation.fields().get(0);
     if (field.isToken() && !deprecation.isToken()) {
@@ -84,7 +90,7 @@ public final class Headings {
     return (of(field) + " " + deprecation.word()).strip();
   }
 
-  /** The heading of a key at the top of a message. */
+  /** Returns the heading for a top-level key of a message. */
   public String ofSection(String key) {
     return capitalized(words(key, ""));
   }
@@ -115,7 +121,7 @@ public final class Headings {
     return String.join(" ", words);
   }
 
-  /** A name such as gRPC keeps its first letter. */
+  /** Capitalizes the first letter, except in a mixed-case name such as gRPC. */
   private static String capitalized(String words) {
     return words.isEmpty() || words.matches("[a-z]+[A-Z].*")
         ? words

@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The releases of a product, and which of them can report what (contributing/decisions/0034). */
+/**
+ * The schemas of all known releases of a product. It answers which releases can report which fields
+ * (contributing/decisions/0034).
+ */
 public final class History {
   private final List<ReleaseSchema> releases;
   private final FieldUnion union;
@@ -21,10 +24,10 @@ public final class History {
   private final Set<String> retyped;
 
   /**
-   * Sorts them by their versions. Those without one come first.
+   * Sorts the releases by version, with releases that name no version first.
    *
-   * @param seen in the order in which the collector got them
-   * @param isComplete whether the product has had no other release
+   * @param seen the releases in the order in which the collector received their schemas
+   * @param isComplete whether the product has had no releases other than these
    */
   History(List<ReleaseSchema> seen, boolean isComplete) {
     this.releases = seen.stream().sorted(Comparator.comparing(Era::numbers, Era.ORDER)).toList();
@@ -40,7 +43,7 @@ public final class History {
             .collect(Collectors.toSet());
   }
 
-  /** The oldest first. */
+  /** Returns the releases, oldest first. */
   public List<ReleaseSchema> releases() {
     return releases;
   }
@@ -50,7 +53,8 @@ public final class History {
   }
 
   /**
-   * In order. The first has the messages without a version, or all if no schema names its release.
+   * Returns the eras (version ranges) in ascending order. The first era is for messages without a
+   * version, or for all messages if no schema names its version.
    */
   public List<Era> eras() {
     return eras;
@@ -64,20 +68,26 @@ public final class History {
     return DeprecationUnion.of(releases, union);
   }
 
-  /** Changes whenever stored days may read differently. */
+  /**
+   * Returns a digest of all schemas, which changes whenever stored messages might be interpreted
+   * differently.
+   */
   public String fingerprint() {
     var documents = releases.stream().map(ReleaseSchema::document).toList();
     return UUID.nameUUIDFromBytes(documents.toString().getBytes(UTF_8)).toString();
   }
 
-  /** Whether its name, or that of its tally, has had several types or units. */
+  /**
+   * Returns whether the field's name, or its tally's name, has had different types or units in
+   * different releases.
+   */
   public boolean isRetyped(SchemaField field) {
     return retyped.contains(field.sentKey());
   }
 
   /**
-   * This field, and those whose values are stored in the same column: seconds and days, or a state
-   * and uses.
+   * Returns this field and the fields of other releases that are stored in the same column, because
+   * they have the same name and kind but another unit or meaning, such as seconds and days.
    */
   public List<SchemaField> lookalikes(SchemaField field) {
     return bySentPath.getOrDefault(field.sentAs(), List.of()).stream()
@@ -86,8 +96,9 @@ public final class History {
   }
 
   /**
-   * Whether a value of an era belongs to this field, and to none of its lookalikes. Past the newest
-   * release, it may as well be that the schemas name other versions than the servers report.
+   * Returns whether a value from an era (version range) certainly belongs to this field rather than
+   * to a field of another release with the same name ({@link #lookalikes}). With such a clash, the
+   * last era is never certain, because the schemas may name other versions than the servers report.
    */
   public boolean owns(Era era, SchemaField field) {
     var alike = lookalikes(field);
@@ -98,36 +109,40 @@ public final class History {
   }
 
   /**
-   * Whether any release of an era can report a field.
+   * Returns whether any release in an era (version range) can report a field.
    *
-   * @param word one of its words; empty for any value
+   * @param word a particular value that the field must allow, or an empty string for any value
    */
   public boolean mayReport(Era era, SchemaField field, String word) {
     return era.releases().stream().anyMatch(release -> has(release, field, word));
   }
 
-  /** Whether the answer of {@link #mayReport} holds for each message of the era. */
+  /**
+   * Returns whether the result of {@link #mayReport} holds for every message of the era (version
+   * range), because all its releases are known and agree.
+   */
   public boolean isCertain(Era era, SchemaField field, String word) {
     return era.isCertain()
         && era.releases().stream().map(release -> has(release, field, word)).distinct().count()
             == 1;
   }
 
-  /** Whether all releases have a field, with the same words. */
+  /** Returns whether every release has this field, with the same list of allowed words. */
   public boolean isStable(SchemaField field) {
     return IntStream.range(0, releases.size())
         .mapToObj(release -> union.of(release).get(field.column()))
         .allMatch(own -> own != null && own.words().size() == field.words().size());
   }
 
-  /** Whether only earlier releases have a field. */
+  /** Returns whether the newest release no longer has this field. */
   public boolean isRetired(SchemaField field) {
     return !has(releases.size() - 1, field, "");
   }
 
   /**
-   * Whether a message may lack a token although its server has it. An operator who has opted in to
-   * an earlier list does not send the tokens that came later, and the message does not show that.
+   * Returns whether a message may lack a token of a tally or list although its server has that
+   * token. An operator who opted in to an earlier release's list does not send tokens that were
+   * added later, and the message does not show that.
    */
   public boolean mayBeWithheld(SchemaField token) {
     if (!token.isListed() || newest().isOptOut()) {

@@ -4,19 +4,21 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A version field whose profile names its packages. It counts like a component.
+ * A library whose version a product reports in a field for which its profile names packages. It is
+ * checked for advisories and support like a component.
  *
- * @param id its product's id and its name, such as {@code spring-boot:log4j}. Two vendors may use
- *     one name for different libraries
- * @param packages their URLs
+ * @param id the product's id and the library's name, such as {@code spring-boot:log4j}, because two
+ * vendors may use one name for different libraries
+ * @param packages the library's package URLs (purls)
  */
 public record Library(String id, String name, SchemaField field, List<String> packages) {
 
   private static final String BETWEEN = ":";
 
   /**
-   * {@code libraries.Log4j} is "Log4j". Both {@code configuration.springVersion} and {@code
-   * spring.version} are "Spring".
+   * Creates a library whose name is derived from the field's path: {@code libraries.Log4j} becomes
+   * "Log4j", and both {@code configuration.springVersion} and {@code spring.version} become
+   * "Spring".
    */
   static Library of(String product, SchemaField field, List<String> packages) {
     var path = String.join(".", field.sentAs()).replaceFirst("(?<=.)(\\.v|V)ersion$", "");
@@ -25,17 +27,23 @@ public record Library(String id, String name, SchemaField field, List<String> pa
     return new Library(product + BETWEEN + name.toLowerCase(Locale.ROOT), name, field, packages);
   }
 
-  /** The id without its product, as lists of versions and the figures have it. Other ids stay. */
+  /**
+   * Returns a library's id without the product prefix, as version lists and the figures use it. An
+   * id without a prefix is returned unchanged.
+   */
   public static String shortId(String id) {
     return id.substring(id.indexOf(BETWEEN) + 1);
   }
 
-  /** The id of the product that names a library. The id of a product stays as it is. */
+  /** Returns the product prefix of a library's id. A product's own id is returned unchanged. */
   public static String productOf(String id) {
     return id.split(BETWEEN, 2)[0];
   }
 
-  /** Its name in the notices, which an agent knows from its profile. */
+  /**
+   * Returns the dotted path of the version field. Notices name the library by that path, because
+   * the agent knows it from its profile.
+   */
   public String key() {
     return String.join(".", field.sentAs());
   }

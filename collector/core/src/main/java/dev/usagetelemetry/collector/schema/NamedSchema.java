@@ -4,26 +4,30 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The schema of a product, in a file {@code ID.json} or given as {@code ID=FILE}.
+ * A schema file with the id of its product, from {@code --schema ID.json} or {@code --schema
+ * ID=FILE}.
  *
- * @param id of the product, the last part of the URL that its messages are sent to
+ * @param id the product's id, which is the last segment of the URL that its messages are sent to
  */
 public record NamedSchema(String id, Path file) {
 
   private static final String ID = "[a-z0-9][a-z0-9-]{0,39}";
 
-  /** What the guide calls the file before somebody names it. */
+  /**
+   * The guide's default file name, {@code schema.json}, which must not be mistaken for a product
+   * id.
+   */
   private static final String UNNAMED = "schema";
 
-  /** Whether a text can be the id of a product. */
+  /** Returns whether a text is a valid product id. */
   public static boolean isId(String text) {
     return text.matches(ID);
   }
 
   /**
-   * The schema in a file that is named after its product.
+   * Derives the product id from the name of a schema file.
    *
-   * @throws IllegalArgumentException if it names no product
+   * @throws IllegalArgumentException if the file's name is not a product id
    */
   public static NamedSchema of(Path given) {
     var id =

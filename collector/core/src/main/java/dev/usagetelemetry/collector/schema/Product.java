@@ -6,15 +6,16 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A product whose messages the collector accepts, with all its releases.
+ * A product whose messages the collector accepts, with the schemas of all its releases.
  *
- * @param id the last part of the URL that its messages are sent to
- * @param name as people know it
- * @param document the JSON Schema of its newest release
- * @param allowed what any release may send
- * @param fields of all releases; those of the newest first, in the order of its schema
- * @param deprecations also of features that only earlier releases have
- * @param hasDeletedVersions whether the versions of its components or of a library were deleted
+ * @param id the last segment of the URL that its messages are sent to
+ * @param name the display name
+ * @param document the JSON Schema of the newest release
+ * @param allowed the rules for what any release may send
+ * @param fields the fields of all releases, starting with the newest release's in schema order
+ * @param deprecations the deprecated features, including those that only earlier releases have
+ * @param hasDeletedVersions whether the field with its components' versions or a library's version
+ * was deleted
  */
 public record Product(
     String id,
@@ -59,14 +60,17 @@ public record Product(
   }
 
   /**
-   * The id of the profile whose messages the schema describes. A vendor may have given the product
-   * another one. Schemas up to 1.0.0-rc.2 do not say.
+   * Returns the id of the agent's profile that the schema was made from, which differs from the
+   * product's id if a vendor has renamed it. It is empty for schemas up to 1.0.0-rc.2.
    */
   public Optional<String> profile() {
     return history.newest().profile();
   }
 
-  /** The URLs of its packages, from the newest release that names any. Up to 1.0.0, none does. */
+  /**
+   * Returns the product's package URLs (purls), from the newest release that names any. Schemas up
+   * to 1.0.0 name none.
+   */
   public List<String> packages() {
     return packages(history, List.of());
   }
@@ -77,26 +81,28 @@ public record Product(
         .reduce(List.of(), (older, newer) -> newer.isEmpty() ? older : newer);
   }
 
-  /** Whether its messages tell one node from another. */
+  /** Returns whether the product's messages have a node id. */
   public boolean hasNodes() {
     return fields.stream().anyMatch(SchemaField::isNode);
   }
 
   /**
-   * Whether a node keeps its id when it starts again. A schema that does not say so is from an
-   * earlier version of the agent.
+   * Returns whether a node keeps its id across restarts. That is assumed unless the schema says
+   * otherwise, which schemas from earlier agents never do.
    */
   public boolean idsOutliveProcess() {
     return !Annotations.of(document).has("ids", "process");
   }
 
-  /** Empty if its nodes are peers, or if the schema does not say. */
+  /**
+   * Returns how many leader nodes an installation has, or empty if its nodes are peers or the
+   * schema does not say.
+   */
   public Optional<Leaders> leaders() {
     return Annotations.of(document.at("/properties/cluster/properties/nodeState"))
         .value("leaders", Leaders.values());
   }
 
-  /** The field at a path. */
   public Optional<SchemaField> field(String... path) {
     return fields.stream().filter(field -> field.path().equals(List.of(path))).findFirst();
   }

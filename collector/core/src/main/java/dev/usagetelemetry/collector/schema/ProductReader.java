@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/** Adds up the schemas of one product. */
+/** Combines all schemas of one product into a {@link Product}. */
 final class ProductReader {
   private static final Logger LOG = LoggerFactory.getLogger(ProductReader.class);
 
@@ -25,7 +25,7 @@ final class ProductReader {
     this.deleted = deleted;
   }
 
-  /** Adds the releases in a schema that it does not have yet. */
+  /** Adds the releases in the text of a schema, skipping releases that were already added. */
   ProductReader add(String text) {
     hasDeletedVersions |= !deleted.names().isEmpty() && deletesVersions(text);
     SchemaFile.releases(deleted.removeFromSchema(text)).stream()
@@ -41,9 +41,9 @@ final class ProductReader {
   }
 
   /**
-   * The same for a file.
+   * Adds the releases in a schema file.
    *
-   * @throws IllegalArgumentException if it is not a schema; names the file
+   * @throws IllegalArgumentException with the file's name, if the file is not a schema
    */
   void add(Path file) throws IOException {
     hasFiles = true;
@@ -55,7 +55,10 @@ final class ProductReader {
     }
   }
 
-  /** Adds a file that the collector has kept. A damaged one must not keep it from starting. */
+  /**
+   * Adds a schema copy from the data folder. A damaged copy is only logged, because it must not
+   * keep the collector from starting.
+   */
   void addKept(Path file) {
     try {
       add(file);

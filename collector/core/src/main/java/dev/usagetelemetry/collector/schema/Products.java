@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The products whose messages the collector accepts: the built-in ones and those that the user
- * adds.
+ * The products whose messages the collector accepts: the built-in products, and products whose
+ * schemas the user adds.
  */
 public final class Products {
 
@@ -39,16 +39,19 @@ public final class Products {
     this.deleted = deleted;
   }
 
-  /** The built-in products, and those in these files, which are named {@code ID.json}. */
+  /**
+   * Returns the built-in products plus the products of these schema files, each named {@code
+   * ID.json}.
+   */
   public static Products with(BuiltIns builtIns, List<Path> files) throws IOException {
     return withNamed(builtIns, files.stream().map(NamedSchema::of).toList());
   }
 
   /**
-   * The built-in products, and those of these schemas. Those of one product add up, and together
-   * they replace a built-in schema of that name.
+   * Returns the built-in products plus the products of these schemas. Several schemas for one
+   * product are combined, and replace a built-in schema with the same id.
    *
-   * @throws IllegalArgumentException if a file is not a schema; names the file
+   * @throws IllegalArgumentException with the file's name, if a file is not a schema
    */
   public static Products withNamed(BuiltIns builtIns, List<NamedSchema> schemas)
       throws IOException {
@@ -56,10 +59,12 @@ public final class Products {
   }
 
   /**
-   * The same, with the releases that a collector was given before.
+   * Returns the built-in products plus the products of these schemas, including the earlier
+   * releases whose schemas the data folder has kept.
    *
-   * @param kept the oldest first. They add releases to a product, but no product
-   * @param deleted by the id of their product
+   * @param kept the schema copies from the data folder, oldest first. They add releases to a
+   * product, but never a new product
+   * @param deleted the deleted fields, by product id
    */
   public static Products withNamed(
       BuiltIns builtIns,
@@ -86,20 +91,20 @@ public final class Products {
     return new Products(new LinkedHashMap<>(products), products, builtIns, deleted);
   }
 
-  /** A product that is not among these, from the text of its schema. */
+  /** Parses a standalone product from the text of its schema. */
   public static Product read(String id, String schema) {
     return new ProductReader(id, DeletedFields.NONE).add(schema).product();
   }
 
-  /** The one with this id. */
   public Optional<Product> find(String id) {
     return Optional.ofNullable(byId.get(id));
   }
 
   /**
-   * The one that somebody has typed, by its id or its name: {@code kafka}, {@code Apache Kafka}.
+   * Finds a product by the id or display name that a user typed, such as {@code kafka} or {@code
+   * Apache Kafka}.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if no product matches
    */
   public Product named(String typed) {
     var wanted = letters(typed);
@@ -117,50 +122,61 @@ public final class Products {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]|^apache\\b", "");
   }
 
-  /** Those that somebody has typed, as for {@link #named}. */
+  /**
+   * Restricts the products to those with the given ids or display names, matched as in {@link
+   * #named}.
+   */
   public Products only(List<String> typed) {
     var chosen = new TreeMap<String, Product>();
     typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
     return new Products(chosen, known, builtIns, deleted);
   }
 
-  /** These, and those that {@link #only} has left out. */
+  /** Returns all known products, including those that {@link #only} has filtered out. */
   public Products withUnchosen() {
     return new Products(known, known, builtIns, deleted);
   }
 
-  /** The names, by id, of the built-in profiles that report only inside another product. */
+  /**
+   * Returns the display names, by id, of the built-in profiles that report only as part of another
+   * product.
+   */
   public Map<String, String> components() {
     return builtIns.components();
   }
 
-  /** The built-in profiles, by id. */
+  /** Returns the built-in profiles, by id. */
   public Map<String, BuiltInProfile> profiles() {
     return builtIns.profiles();
   }
 
   /**
-   * The id for a key below {@code components}: {@code springBoot} is {@code spring-boot}, and so is
-   * {@code springBootCopy2}.
+   * Converts a key in a message's {@code components} to a product id: both {@code springBoot} and
+   * {@code springBootCopy2} become {@code spring-boot}.
    */
   public static String idOfComponent(String key) {
     return COPY.matcher(key).replaceFirst("").replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
   }
 
-  /** Whether a key below {@code components} is that of a further version of one. */
+  /**
+   * Returns whether a key in {@code components}, such as {@code springBootCopy2}, reports an
+   * additional version of the same component.
+   */
   public static boolean isCopy(String key) {
     return COPY.matcher(key).find();
   }
 
-  /** The libraries of all products, also of those that were not chosen. */
+  /**
+   * Returns the libraries of all products, including products that {@link #only} has filtered out.
+   */
   public List<Library> libraries() {
     return known.values().stream().flatMap(product -> product.libraries().stream()).toList();
   }
 
   /**
-   * Returns the libraries that a component would report as a server of its own, but does not report
-   * inside {@code product}, such as the Log4j of a Spring Boot war in Tomcat. A library that the
-   * outer product reports under the same name is not among them.
+   * Returns the libraries that a component would report as a standalone server, but does not report
+   * inside {@code product}, such as the Log4j of a Spring Boot war in Tomcat. Libraries that the
+   * outer product reports under the same name are excluded.
    */
   public List<Library> unreportedLibraries(String component, String product) {
     var reported = component.equals(product) ? List.<Library>of() : librariesOf(product);
@@ -174,17 +190,20 @@ public final class Products {
     return product == null ? List.of() : product.libraries();
   }
 
-  /** Whether only a schema of the user has this product. */
+  /** Returns whether the user added this product with a schema, and it is not built in. */
   public boolean isAdded(String id) {
     return known.containsKey(id) && !builtIns.schemas().containsKey(id);
   }
 
-  /** Whether a built-in profile or a schema has this id. */
+  /** Returns whether this is the id of a known product or a built-in component. */
   public boolean knows(String id) {
     return known.containsKey(id) || components().containsKey(id);
   }
 
-  /** The name of a product, a component or a library; its id if it is not known. */
+  /**
+   * Returns the display name of a product, a component or a library, or the id itself if it is
+   * unknown.
+   */
   public String nameOf(String id) {
     return Optional.ofNullable(known.get(id))
         .map(Product::name)
@@ -198,12 +217,12 @@ public final class Products {
         .orElse(id);
   }
 
-  /** The fields that servers of a product may still send, but that its schemas have lost. */
+  /** Returns a product's permanently deleted fields, which its servers may still send. */
   public DeletedFields deletedFields(String id) {
     return deleted.getOrDefault(id, DeletedFields.NONE);
   }
 
-  /** All of them, by id. */
+  /** Returns the accepted products, sorted by id. */
   public Collection<Product> all() {
     return byId.values();
   }

@@ -5,23 +5,31 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What one release of a product can send.
+ * The schema of one release of a product, which lists what that release can send.
  *
- * @param document its JSON Schema, without those of earlier releases
+ * @param document the release's JSON Schema, without the patches for earlier releases
  */
 public record ReleaseSchema(
     JsonNode document, List<SchemaField> fields, List<Deprecation> deprecations) {
-  /** The version that its servers report; empty if the schema does not say. */
+  /**
+   * Returns the version that servers of this release report, or empty if the schema does not say.
+   */
   public Optional<String> version() {
     return Annotations.of(document).text("release");
   }
 
-  /** The id of its profile. Schemas up to 1.0.0-rc.2 do not say. */
+  /**
+   * Returns the id of the profile that the schema was made from. It is empty for schemas up to
+   * 1.0.0-rc.2.
+   */
   public Optional<String> profile() {
     return Annotations.of(document).text("profile");
   }
 
-  /** The URLs of the packages of the field at a path; for an empty path, those of the product. */
+  /**
+   * Returns the package URLs (purls) declared for the field at a path, or for the product itself if
+   * the path is empty.
+   */
   List<String> packages(List<String> path) {
     var schema = document;
     for (var key : path) {
@@ -30,7 +38,10 @@ public record ReleaseSchema(
     return schema.at("/$defs/packages/const").valueStream().map(url -> url.asString("")).toList();
   }
 
-  /** Whether it says that its jar asks for no opt-in. Schemas up to 1.1.0 do not say. */
+  /**
+   * Returns whether the schema states that this release sends by default, without asking for an
+   * opt-in. Schemas up to 1.1.0 never state that.
+   */
   boolean isOptOut() {
     return Annotations.of(document).has("consent", "opt-out");
   }

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 /**
  * One field of a product's messages.
  *
- * @param path its keys, which are unique in its product. A type that a later release has replaced
- *     has an ending, as in {@code timeout_seconds}
- * @param about what it means, empty if the schema does not say
- * @param words its allowed values; empty if there is no list
- * @param meaning of a number, or of the numbers in a map
- * @param isListed whether it is a token of a tally or a name in a list. If the tally or the list is
- *     there, a missing one means "none", not "unknown"
- * @param sentAs its keys from the top of the message
+ * @param path the field's keys, unique within its product. If a later release changed the field's
+ * type, the earlier field has a suffix, as in {@code timeout_seconds}
+ * @param about the description; empty if the schema has none
+ * @param words the allowed values; empty if the schema lists none
+ * @param meaning what the number, or each number in a map, measures
+ * @param isListed whether the field is a token of a tally or a name in a list. If the message has
+ * the tally or list, a missing entry means "none", not "unknown"
+ * @param sentAs the field's JSON path in a message
  */
 public record SchemaField(
     List<String> path,
@@ -30,26 +30,38 @@ public record SchemaField(
     Unit unit,
     boolean isListed,
     List<String> sentAs) {
-  /** The key and the column that list the fields of a stored message whose value was dropped. */
+  /**
+   * The JSON key and the column that list the fields whose values the intake dropped from a
+   * message.
+   */
   public static final String UNKNOWN = "_unknown";
 
-  /** Stands in {@link #UNKNOWN} if a dropped field had a version, which may be a library's. */
+  /**
+   * An entry in {@link #UNKNOWN} that says that a dropped field held a version, which may have been
+   * a library's version.
+   */
   public static final String UNKNOWN_VERSION = "#version";
 
-  /** The key of the versions of the other products inside a server. */
+  /** The JSON key for the versions of the other products that run inside a server. */
   public static final String COMPONENTS = "components";
 
-  /** The key of the time span that a message's uses and peaks cover. */
+  /** The JSON key for the time span that a message's usage counters and peaks cover. */
   public static final String COUNTED_FOR = "countedFor";
 
-  /** The version of a listed name that a node does not have. */
+  /**
+   * The version that is stored for a name in a list, such as a library, that the node does not
+   * have.
+   */
   public static final String NONE = "none";
 
-  /** What a number tells. */
+  /** What a numeric field measures, which decides how its values may be combined. */
   public enum Meaning {
-    /** A setting, an epoch, or no number at all: a sum means nothing. */
+    /**
+     * A value whose sum would be meaningless: a setting, an epoch, or anything that is not a
+     * number.
+     */
     VALUE,
-    /** How many there are now. */
+    /** The current number of some things, like a gauge. */
     COUNT,
     /** How often something happened since the previous message. */
     USES,
@@ -57,21 +69,21 @@ public record SchemaField(
     PEAK
   }
 
-  /** The type of its values. */
+  /** The type of a field's values. */
   public enum Kind {
     /** A whole number. */
     SIZE("BIGINT"),
     /** True or false. */
     FLAG("BOOLEAN"),
-    /** A word out of a list, a version, a kind of processor. */
+    /** A short text, such as a word from a fixed list, a version or a processor type. */
     WORD("VARCHAR"),
-    /** A pseudonym. */
+    /** A pseudonymous id in the form of a UUID. */
     ID("UUID"),
-    /** {@code [d.]hh:mm:ss[.fffffff]}; kept in seconds. */
+    /** A duration, which is sent as {@code [d.]hh:mm:ss[.fffffff]} and stored in seconds. */
     TIME_SPAN("VARCHAR"),
-    /** Names that are not in the schema, each with a word. */
+    /** A map from keys that the schema does not list to short texts. */
     MAP("MAP(VARCHAR, VARCHAR)"),
-    /** Versions, each with a count. */
+    /** A map from versions to counts. */
     VERSION_TALLY("MAP(VARCHAR, BIGINT)");
 
     private final String type;
@@ -80,30 +92,33 @@ public record SchemaField(
       this.type = type;
     }
 
-    /** DuckDB's type for it in a message. */
+    /** Returns the DuckDB type for parsing such a value from a message's JSON. */
     public String type() {
       return type;
     }
   }
 
-  /** Whether it is the pseudonym of the node that has sent the message. */
+  /** Returns whether this field is the pseudonymous id of the node that sent the message. */
   public boolean isNode() {
     return kind == Kind.ID && path.equals(List.of("cluster", "nodeId"));
   }
 
-  /** Whether it is the count of one token of a tally. */
+  /**
+   * Returns whether this field is one entry of a tally, which is a map from fixed words (tokens) to
+   * counts.
+   */
   public boolean isToken() {
     return isListed && kind == Kind.SIZE;
   }
 
-  /** The tokens among some fields, by the key of their tally, in the same order. */
+  /** Groups the fields that are entries of a tally by the tally's key, keeping their order. */
   public static Map<String, List<SchemaField>> tallies(List<SchemaField> fields) {
     return fields.stream()
         .filter(SchemaField::isToken)
         .collect(groupingBy(token -> token.path().get(0), LinkedHashMap::new, toList()));
   }
 
-  /** Whether the end of its key says that it counts bytes. */
+  /** Returns whether this is a number whose name ends with a word that implies bytes. */
   public boolean isNamedAsBytes() {
     return kind == Kind.SIZE && isNamedAsBytes(column());
   }
@@ -112,38 +127,49 @@ public record SchemaField(
     return Stream.of("Bytes", "DiskSpace", "DataSize").anyMatch(column::endsWith);
   }
 
-  /** Its name in a table: {@code environment.coreCount}. */
+  /** Returns the field's column name, such as {@code environment.coreCount}. */
   public String column() {
     return String.join(".", path);
   }
 
-  /** Its name in {@link #UNKNOWN}, where a tally or a list stands for its tokens. */
+  /**
+   * Returns the name under which {@link #UNKNOWN} lists this field if its value was dropped. For an
+   * entry of a tally or list, that is the name of the whole tally or list.
+   */
   public String sentKey() {
     return isListed ? sentAs.get(0) : String.join(".", sentAs);
   }
 
-  /** Any of these in {@link #UNKNOWN} explains why a message lacks this field. */
+  /**
+   * Returns the entries of {@link #UNKNOWN} that would show that the intake dropped this field from
+   * a message: the names and digests of the field and of its section.
+   */
   public List<String> lossMarks() {
     return Stream.concat(Stream.of(sentKey(), sentAs.get(0)), digests().stream())
         .distinct()
         .toList();
   }
 
-  /** Those of its marks which say that no schema had this field, or its section, at that time. */
+  /**
+   * Returns the entries of {@link #UNKNOWN} that would show that this field or its section was
+   * dropped because no schema had it when the message arrived.
+   */
   public List<String> digests() {
     return Stream.of(sentKey(), sentAs.get(0)).distinct().map(SchemaField::digest).toList();
   }
 
   /**
-   * Stands in {@link #UNKNOWN} for a field that no schema has. Its name is the sender's text, and
-   * must not be stored. Sixteen bits tell nothing of the name, but a later schema finds its fields.
+   * Returns the entry in {@link #UNKNOWN} for a field that no schema has: a 16-bit hash of its
+   * name. The name itself is the sender's text and must not be stored. The hash does not reveal the
+   * name, but lets a later schema recognize its own fields.
    */
   public static String digest(String name) {
     return "#" + HexFormat.of().toHexDigits((short) name.hashCode());
   }
 
   /**
-   * Whether keys lead to a token. Those of a section begin in lower case, and tokens in upper case.
+   * Returns whether a JSON path is an entry of a tally or list. Such entries begin with an
+   * uppercase letter, whereas the fields of a section begin with a lowercase letter.
    */
   public static boolean isListed(List<String> path) {
     return path.size() == 2 && path.get(1).matches("[A-Z].*");

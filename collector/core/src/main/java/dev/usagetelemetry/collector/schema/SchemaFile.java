@@ -8,8 +8,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Finds the releases in a schema. Its constant {@code earlier} leads from each release to the one
- * before, as JSON Merge Patches (RFC 7396).
+ * Extracts the schemas of all releases from one schema file. The file's constant {@code earlier} is
+ * a list of JSON Merge Patches (RFC 7396), each of which turns a release's schema into that of the
+ * release before.
  */
 final class SchemaFile {
   private static final String EARLIER = "earlier";
@@ -17,7 +18,7 @@ final class SchemaFile {
 
   private SchemaFile() {}
 
-  /** A schema for each release, the oldest first. They share the parts that are the same. */
+  /** Returns the schema of each release, oldest first. The trees share their unchanged nodes. */
   static List<JsonNode> releases(String text) {
     var document = JsonMapper.shared().readTree(text);
     var patches = patches(document);

@@ -9,7 +9,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Reads a JSON Schema that {@code dictionary --format json-schema} has written. */
+/**
+ * Reads a JSON Schema that the agent's command {@code dictionary --format json-schema} has written.
+ */
 final class SchemaReader {
 
   private static final String SAMPLE_ID = "32c1096e-b162-84ee-a15f-275211e0446f";
@@ -20,7 +22,7 @@ final class SchemaReader {
   /**
    * Reads the schema of one release.
    *
-   * @throws IllegalArgumentException if it is not a schema of messages; says why
+   * @throws IllegalArgumentException with the reason, if the document is not a schema of messages
    */
   static ReleaseSchema read(JsonNode document) {
     if (!document.path("properties").isObject()) {
@@ -33,7 +35,10 @@ final class SchemaReader {
         document, List.copyOf(fields), DeprecationReader.read(document, fields));
   }
 
-  /** DuckDB ignores the case of a name, and could not pack the day. */
+  /**
+   * Rejects field names that differ only in case. DuckDB would treat them as one column, and could
+   * not write the day to Parquet.
+   */
   private static void requireDistinctColumns(List<SchemaField> fields) {
     var columns = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
     for (var field : fields) {
@@ -89,7 +94,10 @@ final class SchemaReader {
         : Meaning.VALUE;
   }
 
-  /** The facts of the machine, and schemas of earlier releases, state no unit. */
+  /**
+   * Returns a number's unit. Without an annotation, bytes are inferred from the name, because
+   * fields about the machine and schemas of earlier releases state no unit.
+   */
   private static Unit unit(String column, Annotations annotations) {
     var isBytes =
         SchemaField.isNamedAsBytes(column)
@@ -117,7 +125,10 @@ final class SchemaReader {
     };
   }
 
-  /** Tests the pattern with samples, since its text may change in the agent. */
+  /**
+   * Infers the kind of a string field by matching sample values against its pattern. Comparing the
+   * pattern's text would break whenever the agent changes it.
+   */
   private static Kind text(String pattern) {
     if (pattern.isEmpty()) {
       return Kind.WORD;

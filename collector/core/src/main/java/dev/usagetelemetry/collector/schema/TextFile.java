@@ -12,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a text file that a person has saved. Most are UTF-8. Notepad puts a byte order mark before
- * it, PowerShell's {@code >} writes UTF-16, and older editors on Windows write its Western code
- * page.
+ * Reads a text file in any encoding that a user is likely to save. Most files are UTF-8, Notepad
+ * adds a byte order mark, PowerShell's {@code >} writes UTF-16, and older editors on Windows write
+ * Windows-1252.
  */
 public final class TextFile {
 
@@ -24,12 +24,12 @@ public final class TextFile {
 
   private TextFile() {}
 
-  /** The text, without a byte order mark. */
+  /** Returns the file's text without a byte order mark. */
   public static String read(Path file) throws IOException {
     return of(bytes(file));
   }
 
-  /** The same from the bytes of a file. */
+  /** Decodes the bytes of a file, and returns the text without a byte order mark. */
   public static String of(byte[] bytes) {
     var text = decode(bytes);
     return text.isEmpty() || text.charAt(0) != MARK ? text : text.substring(1);

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.schema;
 
-/** What a number is a number of, if not of things. */
+/** The unit of a numeric field. A plain count has {@code NONE}. */
 public enum Unit {
   NONE,
   BYTES,

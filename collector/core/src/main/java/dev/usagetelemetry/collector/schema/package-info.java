@@ -1,4 +1,7 @@
-/** The fields of a product's messages, read from the JSON Schema that {@code dictionary} writes. */
+/**
+ * Models the fields of each product's messages, read from the JSON Schemas that the agent's command
+ * {@code dictionary} writes.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.schema;
 

@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may read, and who may send.
+ * The secrets that control who may read the page and who may send messages.
  *
- * @param password of readers; null if anybody may read
- * @param token of senders; null if anybody may send
- * @param oldToken that senders may still use while their token is being changed; null if none
- * @param isOwnFleet whether it has the names of services, which must never be public
+ * @param password the readers' password; null if anybody may read
+ * @param token the senders' token; null if anybody may send
+ * @param oldToken the previous token, which is still accepted during a rotation; null if none
+ * @param isOwnFleet whether the page shows the names of services, which must never be public
  */
 public record Access(
     @Nullable Secret password,
@@ -20,13 +20,17 @@ public record Access(
   public static final String PASSWORD = "COLLECTOR_PAGE_PASSWORD";
   public static final String TOKEN = "COLLECTOR_SENDER_TOKEN";
 
-  /** A variable of its own, since a token may have a comma or any other separator. */
+  /**
+   * The environment variable for the previous sender token. It is separate from the current token's
+   * variable, because a token may contain a comma or any other separator.
+   */
   public static final String OLD_TOKEN = "COLLECTOR_OLD_SENDER_TOKEN";
 
   /**
    * Reads the secrets from environment variables.
    *
-   * @throws IllegalArgumentException if one would protect nothing, or could not be sent
+   * @throws IllegalArgumentException if a secret would protect nothing, or could not be sent in a
+   * header
    */
   public static Access of(Map<String, String> variables, boolean isOwnFleet) {
     var password = read(variables, PASSWORD);
@@ -52,7 +56,10 @@ public record Access(
     return token.map(Secret::new).orElse(null);
   }
 
-  /** A secret that comes from a file often ends with a line break. */
+  /**
+   * Reads a variable and trims it, because a secret that comes from a file often ends with a line
+   * break.
+   */
   private static Optional<String> read(Map<String, String> variables, String name) {
     var value = Optional.ofNullable(variables.get(name)).map(String::strip);
     if (value.filter(String::isEmpty).isPresent()) {

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.server;
 
-/** Whom a route is for. */
+/** Who may use a route, which decides what credentials a request needs. */
 enum Audience {
   ANYBODY,
   READERS,

@@ -16,7 +16,10 @@ import javax.net.ssl.KeyManagerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The certificate for TLS. A renewed one is used without a restart. */
+/**
+ * The server's TLS certificate, from a key store file. A renewed file is picked up without a
+ * restart.
+ */
 final class Certificate {
 
   private static final Logger LOG = LoggerFactory.getLogger(Certificate.class);
@@ -26,7 +29,7 @@ final class Certificate {
   private final String password;
   private volatile FileTime read;
 
-  /** Looks at the file, but does not read it yet. */
+  /** Records the key store's modification time, without loading it yet. */
   Certificate(Path file, String password) throws IOException {
     this.file = file;
     this.password = password;
@@ -34,9 +37,9 @@ final class Certificate {
   }
 
   /**
-   * Reads the file.
+   * Loads the key store into TLS options.
    *
-   * @throws IOException if it is not a key store, or the password is wrong
+   * @throws IOException if the file is not a key store, or the password is wrong
    */
   ServerSSLOptions options() throws IOException {
     var meant = Secret.withoutLineBreak(password);
@@ -46,7 +49,7 @@ final class Certificate {
       if (meant.equals(password)) {
         throw refused;
       }
-      // The key store may have been made with the line break.
+      // Retry with the password's trailing line break, in case the key store was created with it.
       return options(password.toCharArray());
     }
   }
@@ -64,7 +67,9 @@ final class Certificate {
     }
   }
 
-  /** Follows changes of the file for as long as the server runs. */
+  /**
+   * Polls the key store file, and gives the server the new certificate whenever the file changes.
+   */
   void follow(Vertx engine, HttpServer server) {
     engine.setPeriodic(BETWEEN, now -> renew(server));
   }

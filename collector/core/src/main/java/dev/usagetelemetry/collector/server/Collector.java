@@ -20,25 +20,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Receives messages over HTTP, and serves documents. */
+/** The collector's HTTP server, which receives messages and serves the page and other documents. */
 public final class Collector implements AutoCloseable {
 
   private static final String PASSWORD = "COLLECTOR_KEYSTORE_PASSWORD";
   private static final int BACKLOG = 4_096;
 
-  /** In bytes. A browser sends all cookies of the domain, also those of a single sign-on. */
+  /**
+   * The size limit for a request's headers. It is generous, because a browser sends all cookies of
+   * the domain, including those of a single sign-on.
+   */
   private static final int LONGEST_HEADERS = 64 * 1024;
 
-  /** Also counts while an answer is made: the page for millions of messages takes half a minute. */
+  /**
+   * The idle timeout of a connection. It also runs while a response is computed, and the page for
+   * millions of messages takes half a minute.
+   */
   private static final int IDLE_SECONDS = 120;
 
-  /** Longer than a message may take. */
+  /**
+   * How long a shutdown waits for requests in progress. It is longer than the timeout for a
+   * message.
+   */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(20);
 
   /**
-   * What a server needs to take messages.
+   * The dependencies that the server needs to receive messages.
    *
-   * @param reader is asked for each request, since it changes with the schemas
+   * @param reader is called for each request, because the reader is replaced when the schemas
+   * change
    */
   public record Receiving(
       Supplier<MessageReader> reader, Destination store, MeterRegistry metrics) {}
@@ -54,17 +64,18 @@ public final class Collector implements AutoCloseable {
   }
 
   /**
-   * Starts to listen.
+   * Starts the server.
    *
-   * @param documents is asked for each request, since they change with the schemas, the versions
-   *     and the advisories
+   * @param documents is called for each request, because the documents are replaced when the
+   * schemas, the version lists or the advisories change
    * @param receiving null for a process that only serves documents
-   * @throws IOException if it cannot; says why in one line
+   * @throws IOException with a one-line reason, if the server cannot listen
    */
   public static Collector start(
       Listening listening, Supplier<Documents> documents, @Nullable Receiving receiving)
       throws IOException {
-    // It serves no files, and so needs no folder to copy them to.
+    // The server serves no files, so turn off Vert.x's file cache, which would need a writable
+    // folder.
     var files =
         new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
     var engine =
@@ -135,12 +146,11 @@ public final class Collector implements AutoCloseable {
     return future.toCompletionStage().toCompletableFuture().join();
   }
 
-  /** The port that it listens on. */
   public int port() {
     return server.actualPort();
   }
 
-  /** Stops listening, answers the accepted requests, and ends. */
+  /** Stops listening, finishes the requests in progress, and shuts Vert.x down. */
   @Override
   public void close() {
     await(server.shutdown(LAST_ANSWERS));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContinueBeforeUpgrade extends NioTransport {
 
-  /** As Vert.x takes it. */
+  /** Wraps this transport in the interface that Vert.x's builder takes. */
   static final class Choice implements Transport {
 
     private final ContinueBeforeUpgrade implementation = new ContinueBeforeUpgrade();
@@ -60,7 +60,11 @@ final class ContinueBeforeUpgrade extends NioTransport {
         });
   }
 
-  /** After two bytes, Vert.x knows that a POST is not HTTP/2's preface, and adds its decoder. */
+  /**
+   * Passes the first two bytes of a connection on by themselves. From those, Vert.x sees that a
+   * POST is not HTTP/2's preface and adds its HTTP/1 decoder, behind which this handler can then
+   * insert {@link FirstRequest}.
+   */
   private static final class FirstBytes extends ChannelInboundHandlerAdapter {
 
     private int missing = 2;
@@ -82,7 +86,10 @@ final class ContinueBeforeUpgrade extends NioTransport {
     }
   }
 
-  /** Only the first request of a connection can be upgraded. */
+  /**
+   * Removes the {@code Upgrade} header from a request that expects {@code 100 Continue}. It handles
+   * only a connection's first request, because only that request can be upgraded.
+   */
   private static final class FirstRequest extends ChannelInboundHandlerAdapter {
 
     @Override

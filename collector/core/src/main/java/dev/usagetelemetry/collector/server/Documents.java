@@ -20,10 +20,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What people and programs can read, by its path. */
+/** The documents that the server serves, by path: the page, metrics, health checks and notices. */
 public final class Documents {
 
-  /** Less than {@link Collector} gives to an idle connection. */
+  /**
+   * How long a request waits for the page. It is shorter than the idle timeout in {@link
+   * Collector}.
+   */
   private static final long PATIENCE_SECONDS = 100;
 
   private static final String HTML = "text/html; charset=utf-8";
@@ -34,7 +37,7 @@ public final class Documents {
 
   private NoticeReplies notices = new NoticeReplies(NoticeDocuments.NONE);
 
-  /** What every collector tells about itself. */
+  /** Creates the documents that every collector serves: its own metrics and its health checks. */
   public Documents(BooleanSupplier isReady, PrometheusMeterRegistry metrics) {
     put("/metrics", () -> Reply.document(200, METRICS, metrics.scrape()));
     for (var path : new String[] {"/health", "/health/ready"}) {
@@ -43,7 +46,7 @@ public final class Documents {
     put("/health/live", () -> health(true));
   }
 
-  /** Adds the page and what belongs to it. */
+  /** Adds the page, its data as JSON and as metrics, and each product's "What we collect" page. */
   public Documents with(CurrentPage page, Products products, boolean withServices) {
     put(HTML, headers -> page.html(), "/", "/index.html");
     put(JSON, headers -> page.json(), "/figures.json");
@@ -58,7 +61,10 @@ public final class Documents {
     return this;
   }
 
-  /** Adds the notices, also where {@code publish} puts them. */
+  /**
+   * Adds the notices for agents, and also serves them at the paths where {@code publish} writes
+   * them.
+   */
   public Documents with(NoticeDocuments documents) {
     notices = new NoticeReplies(documents);
     for (var id : documents.files().keySet()) {
@@ -71,7 +77,10 @@ public final class Documents {
     return notices;
   }
 
-  /** The first page of a large fleet may take longer than a silent connection lasts. */
+  /**
+   * Waits for the page, and fails with 503 after a timeout or an error. The first page of a large
+   * fleet may take longer than an idle connection stays open.
+   */
   private static Future<String> inTime(CompletionStage<String> page) {
     return Future.fromCompletionStage(page)
         .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
@@ -105,7 +114,7 @@ public final class Documents {
     return Reply.document(isUp ? 200 : 503, "application/json", state);
   }
 
-  /** What answers the headers of a request for this path. */
+  /** Returns the handler for a path, which computes the reply from the request's headers. */
   Optional<Function<MultiMap, Future<Reply>>> at(String path) {
     return Optional.ofNullable(byPath.get(path));
   }

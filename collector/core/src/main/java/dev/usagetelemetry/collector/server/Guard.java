@@ -15,11 +15,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a request through to its route if it is of that route's {@link Audience}. */
+/**
+ * Passes a request on to its route only if it has the credentials that the route's {@link Audience}
+ * needs.
+ */
 final class Guard implements Handler<HttpServerRequest> {
   private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
 
-  /** Through a proxy, others reach even a collector that listens on loopback. */
+  /**
+   * Headers that reveal a proxy. Through a proxy, other machines can reach even a collector that
+   * listens on loopback.
+   */
   private static final List<String> OF_A_PROXY =
       List.of("X-Forwarded-For", "Forwarded", "X-Real-IP", "X-Forwarded-Host", "Via");
 
@@ -72,8 +78,10 @@ final class Guard implements Handler<HttpServerRequest> {
   }
 
   /**
-   * A proxy passes its own name on, and a web page can point its name at 127.0.0.1, so no name is
-   * looked up. nginx by default names the address that it connects to, but speaks HTTP/1.0.
+   * Returns whether a request seems to come directly from this machine: it names localhost or a
+   * loopback address, and is not HTTP/1.0. No name is resolved, because a web page can point its
+   * own name at 127.0.0.1. A proxy usually forwards its own name; nginx by default sends the
+   * address that it connects to, but uses HTTP/1.0.
    */
   private static boolean isDirect(HttpServerRequest request) {
     var authority = request.authority();
@@ -84,7 +92,10 @@ final class Guard implements Handler<HttpServerRequest> {
     return host.matches("(.+\\.)?localhost\\.?") || LOOPBACK.contain(host);
   }
 
-  /** For when it shows that others can reach the collector. */
+  /**
+   * Logs a warning, at most once, if the page has no password. Call it on any sign that other
+   * machines can reach the collector.
+   */
   void warnIfPublic() {
     if (access.password() == null && !access.isOwnFleet() && !hasWarned.getAndSet(true)) {
       LOG.warn(

@@ -4,8 +4,9 @@ import dev.usagetelemetry.collector.intake.AddressBudget;
 import java.time.Clock;
 
 /**
- * Limits the wrong guesses at a secret. A repeated one counts against itself, and only once against
- * its address: a server with last year's token must not lock out those behind the same NAT.
+ * Limits the wrong guesses at a password or token from each address. Repeating the same wrong value
+ * has its own limit, and counts only once against the address, so that a server with an outdated
+ * token does not lock out others behind the same NAT.
  */
 final class Guesses {
   private static final int MOST_IN_A_MINUTE = 10;
@@ -18,7 +19,10 @@ final class Guesses {
     this.repeated = new AddressBudget(MOST_IN_A_MINUTE, clock);
   }
 
-  /** If not, even the right secret has to be refused, or the answer would still tell it. */
+  /**
+   * Returns whether a guess may be checked. If not, even the right secret must be refused, or the
+   * reply would still reveal that it is right.
+   */
   boolean allow(String address, String guess) {
     return !different.isSpent(address) && !repeated.isSpent(address + "\n" + guess);
   }

@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where and how the collector receives messages.
+ * The network settings of the collector's HTTP server.
  *
  * @param host the address to listen on
- * @param port 0 for any free one
- * @param mostInAMinute messages from one address, 0 for no limit
- * @param proxies whose headers tell the address of a sender
- * @param keyStore with the certificate for TLS, null for none; its password is in the environment
+ * @param port the port, or 0 for any free port
+ * @param mostInAMinute the number of requests allowed for each address, or 0 for no limit
+ * @param proxies the trusted proxies, whose forwarding headers give the sender's address
+ * @param keyStore the file with the TLS certificate, or null for plain HTTP. Its password is in an
+ * environment variable
  */
 public record Listening(
     String host,
@@ -22,7 +23,10 @@ public record Listening(
     Networks proxies,
     @Nullable Path keyStore,
     Access access) {
-  /** Whether only this machine can connect. */
+  /**
+   * Returns whether the server listens on a loopback address, so that only this machine can
+   * connect.
+   */
   public boolean isLoopback() {
     try {
       return !host.isEmpty() && InetAddress.getByName(host).isLoopbackAddress();

@@ -47,7 +47,7 @@ final class Login {
         .failureHandler(context -> refuse(context.request(), challenge, reason));
   }
 
-  /** HTTP Basic authentication, under any user name. */
+  /** Creates a login with HTTP Basic authentication that accepts any user name. */
   static Login withPassword(Secret password, Vertx engine, Senders senders, Routes routes) {
     var handler =
         BasicAuthHandler.create(
@@ -61,7 +61,10 @@ final class Login {
         "this needs the password of the page, under any user name");
   }
 
-  /** A bearer token, or the one before it. */
+  /**
+   * Creates a login that accepts the bearer token, and also the previous token if {@code old} is
+   * given.
+   */
   static Login withToken(
       Secret token, @Nullable Secret old, Vertx engine, Senders senders, Routes routes) {
     var oldUses = new OldTokenLog();
@@ -96,7 +99,10 @@ final class Login {
         : Future.failedFuture("wrong");
   }
 
-  /** Has the request answered, or refused. */
+  /**
+   * Passes the request on to its route if its credentials are right. Otherwise replies with 401, or
+   * with 429 after too many wrong guesses.
+   */
   void admit(HttpServerRequest request) {
     if (guesses.allow(address(request), credentials(request))) {
       router.handle(request);
@@ -110,7 +116,7 @@ final class Login {
   }
 
   private void refuse(HttpServerRequest request, String challenge, String reason) {
-    // A browser first asks without any.
+    // Missing credentials are not a wrong guess, because a browser always tries without them first.
     if (!credentials(request).isEmpty()) {
       guesses.countWrong(address(request), credentials(request));
     }
@@ -128,7 +134,10 @@ final class Login {
     return requireNonNullElse(request.getHeader(HttpHeaders.AUTHORIZATION), "");
   }
 
-  /** Tells the operator whether the old token is still needed. */
+  /**
+   * Logs at most once an hour that a sender has used the old token, so that the operator knows
+   * whether it is still needed.
+   */
   private static final class OldTokenLog {
     private static final long HOUR = Duration.ofHours(1).toNanos();
 

@@ -15,9 +15,9 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A form of the page as a reader gets it: compressed if the reader can unpack it, and not at all if
- * the reader has it already. Both are prepared once for each page, since the event loop also
- * receives the messages.
+ * Serves one format of the page, with gzip if the client accepts it, and as 304 if the client's
+ * ETag is current. The gzip bytes and the ETag are computed once for each new page, because the
+ * event loop also receives the messages.
  */
 final class PageDocument {
 
@@ -29,16 +29,12 @@ final class PageDocument {
   private final String type;
   private volatile @Nullable Prepared last;
 
-  /**
-   * Has no page yet.
-   *
-   * @param type its {@code Content-Type}
-   */
+  /** Creates a document that is served with the given {@code Content-Type}. */
   PageDocument(String type) {
     this.type = type;
   }
 
-  /** The answer to a request with these headers. */
+  /** Returns the reply that serves {@code text} to a request with the given headers. */
   Reply reply(String text, MultiMap request) {
     var page = last;
     if (page == null || !page.text().equals(text)) {
@@ -55,7 +51,7 @@ final class PageDocument {
   private Prepared prepare(String text) {
     var bytes = text.getBytes(UTF_8);
     var tag = "\"" + UUID.nameUUIDFromBytes(bytes) + "\"";
-    // Weak, since it stands for both encodings.
+    // The ETag is weak, because the plain and the gzip response share it.
     var plain =
         Reply.document(200, type, text).with("ETag", "W/" + tag).with("Vary", "Accept-Encoding");
     var packed = new Reply(200, plain.headers(), gzip(bytes)).with("Content-Encoding", "gzip");

@@ -17,22 +17,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds who answers a request: documents are read, and messages are posted to their product. */
+/** Routes each request: a GET or HEAD to a document, and a POST of messages to the intake. */
 final class Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
   private static final Set<HttpMethod> READS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
-  /** {@code /}, {@code /PRODUCT}, and both with the end that OpenTelemetry's exporters add. */
+  /**
+   * Matches the paths that accept messages: {@code /} and {@code /PRODUCT}, each optionally
+   * followed by the {@code /v1/logs} that OpenTelemetry's exporters append.
+   */
   private static final Pattern ENDPOINT = Pattern.compile("/|(?:/([^/]+))??(/v1/logs)?");
 
-  /** What anybody may read. Every other path needs the password, also one that is added later. */
+  /**
+   * Matches the paths that need no password. It is an allowlist, so a path that is added later is
+   * protected by default.
+   */
   private static final Pattern OPEN =
       Pattern.compile("/health(/live|/ready)?|/what-we-collect/[^/]+|/notices/[^/]+");
 
   private final Supplier<Documents> documents;
 
-  /** Null in a process that takes no messages over HTTP. */
+  /** The intake, or null in a process that receives no messages over HTTP. */
   private final @Nullable Intake intake;
 
   Routes(Supplier<Documents> documents, @Nullable Intake intake) {
@@ -40,7 +46,10 @@ final class Routes {
     this.intake = intake;
   }
 
-  /** Whom the answer to a request is for. A post never reads a document. */
+  /**
+   * Returns whose credentials a request needs. A POST needs only the senders' token, which is safe
+   * because a POST never returns a document.
+   */
   Audience audience(HttpServerRequest request) {
     if (intake != null && request.method().equals(HttpMethod.POST)) {
       return Audience.SENDERS;
@@ -51,7 +60,9 @@ final class Routes {
         : Audience.READERS;
   }
 
-  /** Whether the answer to a reader may have figures, and so the names of services. */
+  /**
+   * Returns whether the response may contain the page's figures, and thus the names of services.
+   */
   boolean hasFigures(HttpServerRequest request) {
     return !path(request).equals("/metrics");
   }
@@ -60,14 +71,19 @@ final class Routes {
     return documents.get().at("/").isPresent();
   }
 
-  /** The answer to a request without the right credentials. */
+  /**
+   * Returns the reply to a request without the right credentials, and counts a POST as a refused
+   * message.
+   */
   Reply refusal(HttpServerRequest request, RefusedRequest refused) {
     return intake != null && request.method().equals(HttpMethod.POST)
         ? intake.refuseStranger(post(request), refused)
         : Reply.failed(refused);
   }
 
-  /** Answers a request of its {@link #audience}. */
+  /**
+   * Replies to a request whose credentials have already been checked against its {@link #audience}.
+   */
   void answer(HttpServerRequest request) {
     reply(request)
         .recover(failure -> Future.succeededFuture(Reply.failed(failure)))
@@ -102,7 +118,10 @@ final class Routes {
     return Future.succeededFuture(Reply.text(404, "there is nothing here"));
   }
 
-  /** The agent's command asks at the URL for messages, which may be that of the page. */
+  /**
+   * Returns whether a GET asks for notices by its header. The agent's command line sends that GET
+   * to the URL for messages, which may also be the URL of the page.
+   */
   private boolean asksForNotices(HttpServerRequest request) {
     if (intake == null
         || !request.method().equals(HttpMethod.GET)

@@ -6,12 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Answers requests for the figures as metrics. A monitor gives up after ten seconds, and the page
- * of a large fleet takes longer. So a scrape starts a new page, and gets the last one.
+ * Answers requests for the page's figures as Prometheus metrics. A scraper gives up after ten
+ * seconds, and the page of a large fleet takes longer. So a scrape starts computing a new page, but
+ * gets the metrics of the previous page.
  */
 final class Scrapes {
 
-  /** Prometheus and its relatives send it with each scrape. */
+  /**
+   * The header that identifies a scraper. Prometheus and compatible tools send it with each scrape.
+   */
   private static final String OF_A_MONITOR = "X-Prometheus-Scrape-Timeout-Seconds";
 
   private Scrapes() {}

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** A password or a token. It keeps only a digest, so nothing can print it. */
+/** A password or a token. Only its digest is kept, so that it can never be printed. */
 public final class Secret {
   private final byte[] digest;
 
@@ -14,14 +14,16 @@ public final class Secret {
   }
 
   /**
-   * A password for another program as it was meant: one from a file often ends with a line break.
+   * Strips trailing line breaks from a password for another program, because a password that comes
+   * from a file often ends with one.
    */
   public static String withoutLineBreak(String text) {
     return text.replaceFirst("[\\r\\n]+\\z", "");
   }
 
   /**
-   * The time that this takes tells neither the secret's length nor how much of a guess is right.
+   * Returns whether a guess is the secret. It compares digests in constant time, so the timing
+   * reveals neither the secret's length nor how much of the guess is right.
    */
   boolean is(String guess) {
     return MessageDigest.isEqual(digest, digest(guess));

@@ -1,4 +1,7 @@
-/** The HTTP server: passes posts to the intake, and serves the page and other documents. */
+/**
+ * The HTTP server, which passes posted messages to the intake, and serves the page and other
+ * documents.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.server;
 
