@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** The known vulnerabilities of products, components and libraries. */
 public final class Advisories {
 
-  /** Of no product. */
+  /** The instance for a collector that was given no advisories. */
   public static final Advisories NONE = new Advisories(Map.of(), List.of(), Set.of());
 
   /**
-   * Where some records are.
+   * A location of OSV records, from the option {@code --advisories}.
    *
-   * @param product the id or the name of the one that they are about; null if their packages tell
+   * @param product the id or name of the product that the records are about; null to decide by
+   * their packages
    * @param path a file, a zip or a folder
    */
   public record Source(@Nullable String product, Path path) {}
@@ -42,10 +43,10 @@ public final class Advisories {
   }
 
   /**
-   * Reads them.
+   * Reads the advisories from all sources.
    *
-   * @param now records that are withdrawn by then do not count
-   * @throws IOException with one line that names the cause
+   * @param now the current time; records that were withdrawn before it are ignored
+   * @throws IOException with a one-line reason
    */
   public static Advisories in(
       List<Source> sources, Products products, Instant now, Consumer<String> warnings)
@@ -62,7 +63,8 @@ public final class Advisories {
   }
 
   /**
-   * A source may begin empty, but one that loses all its records is most likely a failed download.
+   * Fails if a source is empty now but was not in {@code before}. A source may start out empty, but
+   * losing all records most likely means a failed download.
    */
   public void requireNoneEmptiedSince(Advisories before) throws IOException {
     for (var source : emptySources) {
@@ -72,22 +74,28 @@ public final class Advisories {
     }
   }
 
-  /** Whether there is any source, if only an empty one. */
+  /** Returns whether any source of advisories was given, even an empty source. */
   public boolean areGiven() {
     return !ages.isEmpty() || !emptySources.isEmpty();
   }
 
-  /** How new they are; empty if there are none. */
+  /** Returns the date of the oldest source of advisories, or empty if no source has a date. */
   public Optional<AsOf> asOf() {
     return AsOf.oldest(ages);
   }
 
-  /** Those of a product, by severity, then score, then date; empty if nothing was given. */
+  /**
+   * Returns a product's advisories, sorted by severity, score and date. Returns empty if no source
+   * covers the product.
+   */
   public Optional<List<Advisory>> of(String product) {
     return Optional.ofNullable(byProduct.get(product)).map(OfProduct::advisories);
   }
 
-  /** The versions of a product that more advisories may affect than is known, the oldest first. */
+  /**
+   * Returns the version ranges of a product for which the advisories are incomplete, so that these
+   * versions cannot count as unaffected. The oldest range comes first.
+   */
   public List<VersionRange> unclear(String product) {
     var known = byProduct.get(product);
     return known == null ? List.of(VersionRange.ALL) : known.unclear();

@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One vulnerability of a product, from all records that describe it.
+ * One vulnerability of a product, merged from all OSV records that describe it.
  *
- * @param id the best-known one: that of its CVE, if it has one
- * @param aliases all its other ids
- * @param packages the URLs of those of the product that its records name
- * @param score its highest CVSS base score, which orders equal severities; 0 if it has none
- * @param summary any text; may be empty
- * @param ranges the oldest first; none touches another
- * @param otherVersions that are listed as affected, and cannot be placed
- * @param unclear the versions that may be affected too, since a record could not be read there
+ * @param id the best-known id, which is the CVE id if there is one
+ * @param aliases all other ids
+ * @param packages the package URLs of the product that the records name
+ * @param score the highest CVSS base score, which orders equal severities; 0 if there is none
+ * @param summary free text, which may be empty
+ * @param ranges the affected versions, as disjoint ranges, oldest first
+ * @param otherVersions versions that are listed as affected but cannot be parsed and ordered
+ * @param unclear the versions that may also be affected, because a record is unreadable for them
  */
 public record Advisory(
     String id,
@@ -32,7 +32,7 @@ public record Advisory(
     Set<String> otherVersions,
     List<VersionRange> unclear) {
 
-  /** The latest first, and those without a date last. */
+  /** Orders advisories by publication date, newest first, and those without a date last. */
   public static final Comparator<Advisory> LATEST_FIRST =
       Comparator.comparing(
           (Advisory each) -> each.published == null ? LocalDate.MIN : each.published,
@@ -44,7 +44,7 @@ public record Advisory(
           .thenComparing(LATEST_FIRST)
           .thenComparing(Advisory::id);
 
-  /** The names of its packages without their groups, such as {@code kafka-clients}. */
+  /** Returns the artifact names of the affected packages, such as {@code kafka-clients}. */
   public List<String> artifacts() {
     return packages.stream()
         .map(url -> url.substring(url.lastIndexOf('/') + 1))
@@ -53,8 +53,8 @@ public record Advisory(
   }
 
   /**
-   * Adds the aliases and packages that this vulnerability has in another product. The versions stay
-   * those of this product.
+   * Returns a copy with the aliases and packages that the same vulnerability has in another
+   * product. The affected versions remain those of this product.
    */
   Advisory withNamesOf(Advisory other) {
     return new Advisory(
@@ -70,12 +70,12 @@ public record Advisory(
         unclear);
   }
 
-  /** Whether it is known of every version if it is affected. */
+  /** Returns whether it is known for every version whether this advisory affects it. */
   public boolean isComplete() {
     return unclear.isEmpty();
   }
 
-  /** The versions that fix it, the oldest first. */
+  /** Returns the versions that fix this vulnerability, oldest first. */
   public List<PlacedVersion> fixes() {
     return ranges.stream()
         .flatMap(range -> Stream.ofNullable(range.end()))

@@ -9,10 +9,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the records that describe one vulnerability. Aliases are symmetric and transitive. */
+/**
+ * Groups the OSV records that describe the same vulnerability. Aliases are symmetric and
+ * transitive.
+ */
 final class Aliases {
 
-  /** Most people know a vulnerability by its CVE, and many by GitHub's id. */
+  /**
+   * Orders CVE ids first and GitHub's ids second, because most people know a vulnerability by
+   * those.
+   */
   private static final Comparator<String> BEST_KNOWN_FIRST =
       Comparator.comparing((String id) -> !id.startsWith("CVE-"))
           .thenComparing(id -> !id.startsWith("GHSA-"))
@@ -20,7 +26,10 @@ final class Aliases {
 
   private Aliases() {}
 
-  /** Each record is in one group. Their ids must differ. */
+  /**
+   * Partitions records into groups that are connected by their ids and aliases. The records must
+   * have distinct ids.
+   */
   static List<List<OsvRecord>> groups(Collection<OsvRecord> records) {
     var byName = new HashMap<String, List<OsvRecord>>();
     for (var each : records) {
@@ -48,7 +57,7 @@ final class Aliases {
     return groups;
   }
 
-  /** All ids of what a group describes, the best-known one first. */
+  /** Returns all ids and aliases in a group of records, with the best-known id first. */
   static List<String> ids(List<OsvRecord> group) {
     return group.stream().flatMap(Aliases::names).distinct().sorted(BEST_KNOWN_FIRST).toList();
   }

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An answer of OSV's API.
+ * One page of a response from OSV's API, as saved in a file.
  *
- * @param name of its file
- * @param packages those that all its records have. The one that was asked for is among them
+ * @param name the file's name
+ * @param packages the packages that all records of the page have in common, which include the
+ * package that was queried
  */
 record ApiPage(String name, Set<OsvPackage> packages, boolean isLast) {
 
@@ -21,7 +22,10 @@ record ApiPage(String name, Set<OsvPackage> packages, boolean isLast) {
     return new ApiPage(name, common, isLast);
   }
 
-  /** Those of some pages whose last page is not among them. */
+  /**
+   * Returns the pages of queries whose last page is missing from {@code pages}, so that records may
+   * be missing.
+   */
   static Set<ApiPage> unfinished(List<ApiPage> pages) {
     var finished =
         pages.stream()

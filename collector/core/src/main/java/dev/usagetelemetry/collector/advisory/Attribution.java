@@ -17,12 +17,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whose each record is (contributing/decisions/0032). */
+/**
+ * Assigns each OSV record to the products, components and libraries that it is about
+ * (contributing/decisions/0032).
+ */
 final class Attribution {
 
   /**
-   * A source with records of so many Maven packages is an export of the whole ecosystem. OSV's
-   * export of February 2025 names 2,426, and no vendor's own records come near this number.
+   * A source with records for at least this many Maven packages counts as an export of the whole
+   * ecosystem. OSV's export of February 2025 names 2,426, and no vendor's own records come near
+   * this number.
    */
   private static final int MIN_PACKAGES_OF_EXPORT = 1_000;
 
@@ -38,10 +42,10 @@ final class Attribution {
   }
 
   /**
-   * What some sources have.
+   * The records of all sources, assigned to their products.
    *
    * @param byProduct the records by the id of their product, component or library. An id is missing
-   *     if no record is about it, no empty list names it, and no whole export covers it
+   * if no record is about it, no empty list was given for it, and no full export covers it
    * @param empty the sources without any record
    */
   record Result(Map<String, ProductRecords> byProduct, List<AsOf> ages, Set<Path> empty) {}
@@ -63,7 +67,11 @@ final class Attribution {
     return new Result(attribution.byProduct, ages, empty);
   }
 
-  /** Records that the user keeps are only about the product that is named, or about added ones. */
+  /**
+   * Returns whether a source looks like a download, which goes stale, rather than records that the
+   * user maintains. The user's own records are only about the product named for the source, or
+   * about products that the user has added.
+   */
   private boolean isDownload(OsvFiles.Contents contents) {
     var id = idOf(contents.source());
     for (var each : contents.records()) {
@@ -133,7 +141,10 @@ final class Attribution {
     return all;
   }
 
-  /** Answers of OSV's API are only about the packages that were asked for, however many. */
+  /**
+   * Returns whether a source is an export of all Maven advisories. Saved responses of OSV's API
+   * never are, because they cover only the queried packages, however many those are.
+   */
   private static boolean isMavenExport(OsvFiles.Contents contents) {
     var named =
         contents.records().stream()
@@ -184,14 +195,18 @@ final class Attribution {
     var all = records.stream().flatMap(each -> each.packages().stream()).collect(toSet());
     var taken = GivenPackages.of(id, products.nameOf(id), all, packages, warnings);
     if (taken.isEmpty() && !all.isEmpty()) {
-      // The wrong file must not clear a product, and neither may an export that lacks it.
+      // No record is about this product, as with a wrong file or an export that lacks it. That must
+      // not make the product count as unaffected.
       recordsOf(id).markIncomplete();
     }
     taken.forEach(recordsOf(id)::own);
     records.forEach(recordsOf(id)::add);
   }
 
-  /** What a source has lost may be about any product that the source is for. */
+  /**
+   * Marks the advisories of every product that a source is for as incomplete, because the records
+   * that the source has lost could be about any of them.
+   */
   private void markIncomplete(Advisories.Source source) {
     var id = idOf(source);
     if (id == null) {
@@ -201,7 +216,10 @@ final class Attribution {
     }
   }
 
-  /** A page that does not show what was asked for may be about any product. */
+  /**
+   * Marks the advisories of the products of an unfinished API query as incomplete. If the page does
+   * not reveal the queried package, that means all products.
+   */
   private void markIncomplete(ApiPage page, @Nullable String id) {
     if (id != null) {
       recordsOf(id).markIncomplete();

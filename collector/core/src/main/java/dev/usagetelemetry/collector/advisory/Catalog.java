@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the files of versions and of advisories say. It never changes.
+ * An immutable snapshot of the version lists and the advisories that the collector was given.
  *
- * @param versions null if there is no list
+ * @param versions null if no version list was given
  */
 public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories) {
 
   /**
-   * Reads the files.
+   * Reads the version lists and the advisories.
    *
    * @throws IOException with one line that names a broken file and the cause
    */
@@ -41,14 +41,18 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
         Advisories.in(sources, products, now, warnings));
   }
 
-  /** What the lists know about a version or its line, under the name that is given. */
+  /**
+   * Returns what the version lists know about a version or its release line, labeled with {@code
+   * version} as given.
+   */
   public Release release(String product, String version) {
     return versions == null ? Release.unlisted(version) : versions.about(product, version);
   }
 
   /**
-   * Returns whether a part without dates makes the support of its node unknown. That is false only
-   * if the part's makers publish no ends of support, and the user has listed none either.
+   * Returns whether a part (a product, component or library) without support dates makes its node's
+   * support unknown. That is false only if the part's makers publish no end-of-support dates, and
+   * the user has listed none either.
    */
   public boolean needsDates(String part) {
     return !UndatedParts.contains(Library.shortId(part))
@@ -56,8 +60,9 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * Returns the support of some parts together on a day. It is ended if any part's has ended, and
-   * unknown if a part that {@link #needsDates needs dates} lacks them, or if no part has any.
+   * Returns the combined support of a node's parts on a day. It is ended if the support of any part
+   * has ended, and unknown if a part that {@link #needsDates needs dates} lacks them, or if no part
+   * has dates.
    */
   public Support supportOf(List<RunningVersion> parts, LocalDate day) {
     return parts.stream()
@@ -67,12 +72,15 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
         .orElse(Support.UNKNOWN);
   }
 
-  /** How new the ends of support are; empty if there are none. */
+  /** Returns the date of the oldest version list, or empty if no list was given. */
   public Optional<AsOf> supportAsOf() {
     return Optional.ofNullable(versions).flatMap(ReleasedVersions::asOf);
   }
 
-  /** Names each download that should have been renewed by a day, with its file. */
+  /**
+   * Warns if the downloaded advisories or version lists are stale, and names the file to download
+   * again.
+   */
   public void reportStale(LocalDate today, Consumer<String> warnings) {
     Stream.concat(advisories.asOf().stream(), supportAsOf().stream())
         .filter(asOf -> asOf.isStale(today))
@@ -81,15 +89,18 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * What holds for one node on a day.
+   * Returns the advisories and the support status of each part of one node on a day.
    *
-   * @param parts its product first
+   * @param parts the node's product, followed by its components and libraries
    */
   public NodeRisk riskOf(List<RunningVersion> parts, LocalDate day) {
     return new NodeRisk(parts.stream().map(part -> riskOf(part, day)).toList());
   }
 
-  /** What holds for one part on a day. */
+  /**
+   * Returns the advisories and the support status of one product, component or library version on a
+   * day.
+   */
   public NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
     var findings = new Findings(advisories, part.id(), List.of(part.version()));
     var release = release(part.id(), part.version());

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
 
-/** Names some things in one line of the log. */
+/** Abbreviates a collection for one line of the log, as in "a, b, c, d, e and 3 more". */
 final class Few {
 
   private static final int NAMED = 5;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the advisories of one product say about some of its versions. */
+/** Matches the advisories of one product against a set of its versions. */
 public final class Findings {
 
   private final VersionIndex index;
@@ -17,7 +17,9 @@ public final class Findings {
   private final Map<Severity, BitSet> affected = new EnumMap<>(Severity.class);
   private final BitSet certain;
 
-  /** For these versions, as messages have them. */
+  /**
+   * Matches the product's advisories against {@code versions}, which are spelled as in messages.
+   */
   public Findings(Advisories advisories, String product, Collection<String> versions) {
     index = new VersionIndex(versions);
     certain = index.placed();
@@ -32,17 +34,20 @@ public final class Findings {
     }
   }
 
-  /** Those that affect any of the versions, the most severe first. */
+  /** Returns the advisories that affect any of the versions, most severe first. */
   public List<Advisory> advisories() {
     return List.copyOf(affecting);
   }
 
-  /** The versions that one of them affects. */
+  /** Returns those of the versions that the advisory affects. */
   public Stream<String> affectedBy(Advisory advisory) {
     return index.affectedBy(advisory).stream().mapToObj(index::version);
   }
 
-  /** Of the worst advisory of one of the versions; empty if none is known to affect it. */
+  /**
+   * Returns the highest severity among the advisories that affect a version, or empty if none is
+   * known to affect it.
+   */
   public Optional<Severity> worst(String version) {
     return affected.entrySet().stream()
         .filter(each -> each.getValue().get(index.position(version)))
@@ -50,7 +55,10 @@ public final class Findings {
         .map(Map.Entry::getKey);
   }
 
-  /** That of one of the versions. */
+  /**
+   * Returns whether a version is affected, unaffected or unknown. The version must be among those
+   * given to the constructor.
+   */
   public Verdict verdict(String version) {
     if (certain.get(index.position(version))) {
       return Verdict.UNAFFECTED;

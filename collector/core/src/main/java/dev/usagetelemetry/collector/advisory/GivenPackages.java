@@ -13,20 +13,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Picks a product's packages from the records that were given for it. These may also list a library
- * that embeds the product, or Debian's package of it, whose numbers mean something else.
+ * Picks a product's own packages from the OSV records that the user gave for it. Those records may
+ * also list a library that embeds the product, or Debian's package of it, whose version numbers
+ * mean something else.
  */
 final class GivenPackages {
 
-  /** Records of more Maven groups are a database, and not those of one vendor. */
+  /**
+   * Records with more Maven groups than this are taken for a general database, not for one vendor's
+   * advisories.
+   */
   private static final int MOST_GROUPS = 10;
 
   private GivenPackages() {}
 
   /**
-   * Those that it names, and entries without a package.
+   * Returns the packages among {@code all} that count as the product: those that its schema names
+   * (or else a guess by name), and entries without a package name.
    *
-   * @param name of the product, as people know it
+   * @param name the product's display name
    */
   static Set<OsvPackage> of(
       String id, String name, Set<OsvPackage> all, Packages packages, Consumer<String> warnings)
@@ -42,7 +47,8 @@ final class GivenPackages {
     }
     var names = List.of(words(id), words(name));
     var isGuessed = own.isEmpty() && !packages.areNamedBy(id);
-    // People who write a record also put the product's own name in the place of a package.
+    // Also match by name, because authors of records sometimes give the product's name as the
+    // package.
     own.addAll(
         isGuessed
             ? likeliest(upstream, names)
@@ -69,8 +75,9 @@ final class GivenPackages {
   }
 
   /**
-   * For a schema that names none: the Maven groups that have the product's name or an artifact that
-   * begins with it, or else those with that name among their words, or else all.
+   * Guesses the packages of a product whose schema names none. It takes the Maven groups that have
+   * the product's name as a segment or at the start of an artifact, or else those that contain the
+   * name's words, or else all groups if there are few.
    */
   private static Set<OsvPackage> likeliest(Set<OsvPackage> all, List<String> names) {
     var alike =
@@ -101,7 +108,10 @@ final class GivenPackages {
     return of.name().split(":", 2)[0];
   }
 
-  /** In lower case, each between blanks. */
+  /**
+   * Returns a name as lowercase words with a space before and after each, so that {@code contains}
+   * matches only whole words.
+   */
   private static String words(String name) {
     return " " + name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", " ").strip() + " ";
   }

@@ -11,20 +11,27 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads a range with a bound that has no place, such as {@code 4.0b7}. That bound is somewhere
- * among the versions that begin with its numbers, so only those are in doubt.
+ * Reads an OSV range with a bound that cannot be ordered exactly, such as {@code 4.0b7}. Such a
+ * bound lies somewhere among the versions that begin with its numbers, so only those versions are
+ * unclear.
  */
 final class LooseRange {
 
   private static final Pattern NUMBERS =
       Pattern.compile("v?((?:\\d{1,8}\\.){1,5}|(?=\\d+\\.))(\\d{1,8})(?!\\d)");
 
-  /** Where a bound is at the earliest and at the latest; null if it may be anywhere. */
+  /**
+   * The earliest and the latest version that a bound may mean. Both are null if it could mean any
+   * version.
+   */
   private record Bound(@Nullable End earliest, @Nullable End latest) {}
 
   private LooseRange() {}
 
-  /** Such events cannot be sorted, so each beginning gets the end in the same place. */
+  /**
+   * Reads the events of an OSV range. They cannot be sorted by version, so the nth start is paired
+   * with the nth end.
+   */
   static OsvRange.Read read(JsonNode events) {
     var starts = new ArrayList<Bound>();
     var ends = new ArrayList<Bound>();

@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of each part of one node. A part that could not be checked never lets the node
- * count as unaffected.
+ * The advisories and the support status of each part of one node. If any part could not be checked,
+ * the node never counts as unaffected.
  *
- * @param parts its product, and then its components and libraries
+ * @param parts the node's product, followed by its components and libraries
  */
 public record NodeRisk(List<Part> parts) {
 
   /**
-   * What is known of one part.
+   * The advisories and the support status of one product, component or library on the node.
    *
-   * @param advisories that affect its version, the most severe first
+   * @param advisories the advisories that affect its version, most severe first
    */
   public record Part(
       RunningVersion running,
@@ -30,7 +30,10 @@ public record NodeRisk(List<Part> parts) {
     return parts.stream().map(Part::verdict).reduce(Verdict::and).orElseThrow();
   }
 
-  /** Each id once, with the packages of every part that it affects; the most severe first. */
+  /**
+   * Returns the advisories of all parts, most severe first. An advisory that affects several parts
+   * appears once, with the packages of all of them.
+   */
   public List<Advisory> advisories() {
     var byId = new LinkedHashMap<String, Advisory>();
     parts.stream()

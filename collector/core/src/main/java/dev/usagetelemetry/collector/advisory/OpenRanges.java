@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes ranges that are open only because a package is in some major versions of its product.
- * "From 0" in a module that came with Jetty 12 says nothing about Jetty 9, and "never fixed" in
- * Spark's build for Scala 2.11 nothing about Spark 3.
+ * Narrows OSV ranges that lack a start or an end only because their package exists in just some
+ * major versions of the product. "From 0" in a module that came with Jetty 12 says nothing about
+ * Jetty 9, and "never fixed" in Spark's build for Scala 2.11 says nothing about Spark 3.
  */
 final class OpenRanges {
 
@@ -27,7 +27,8 @@ final class OpenRanges {
   private final @Nullable PlacedVersion newestOfAll;
 
   /**
-   * From all entries of a product. Only those of Maven list each release that their package has.
+   * Finds the newest major version of each package in all OSV entries of a product. It uses only
+   * Maven entries, because only those list every release of their package.
    */
   OpenRanges(List<Affected> all) {
     for (var entry : all) {
@@ -42,8 +43,9 @@ final class OpenRanges {
   }
 
   /**
-   * The versions of the product that the entries of one record affect. An entry that lists no
-   * release does not show since when its package exists, so what is cut from it stays unclear.
+   * Returns the product's versions that the entries of one record affect, with open ranges
+   * narrowed. An entry that lists no releases does not show when its package first appeared, so the
+   * versions cut from its start count as unclear.
    */
   OsvRange.Read closed(List<Affected> entries) {
     var fixes = new TreeMap<PlacedVersion, OsvPackage>();
@@ -69,7 +71,8 @@ final class OpenRanges {
   }
 
   /**
-   * Another package has the fix in an earlier major version, of which this one lists no release.
+   * Starts a range "from 0" at the package's own first major version, if another package has the
+   * fix in an earlier major version of which this package lists no release.
    */
   private static VersionRange withStart(
       VersionRange range, Affected entry, Map.@Nullable Entry<PlacedVersion, OsvPackage> firstFix) {
@@ -87,7 +90,10 @@ final class OpenRanges {
         : range;
   }
 
-  /** Another package has releases in a later major version than any that is listed for this one. */
+  /**
+   * Ends a "never fixed" range at the package's last listed release, if another package of the
+   * product has releases in a later major version.
+   */
   private VersionRange withEnd(VersionRange range, Affected entry) {
     var last = entry.lastListed();
     var own = newestMajor.get(entry.of());

@@ -34,17 +34,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the records in a file, in a zip, or below a folder. A file has a record, several in a row
- * or in an array, or an answer of OSV's API.
+ * Reads the OSV records in a file, in a zip, or in a folder tree. A file may hold one record,
+ * several records in sequence or in an array, or a response of OSV's API.
  *
- * <p>In an export, a broken record leaves the findings of all others in place. Any other broken
- * file is refused.
+ * <p>In an export, a broken record is skipped and the others still count. Any other broken file
+ * fails the whole read.
  */
 final class OsvFiles {
 
   static final int MOST = 100_000;
 
-  /** In one file. As a tree, they take up to 200 MB. */
+  /** The limit for the JSON tokens in one file. As a tree, that many take up to 200 MB. */
   private static final int MOST_TOKENS = 3_000_000;
 
   private static final Pattern ABOUT_A_REPOSITORY =
@@ -69,12 +69,12 @@ final class OsvFiles {
   private static final Pattern HIDDEN = Pattern.compile("(^|/)\\.[^./]");
 
   /**
-   * What was found at a source.
+   * The records that were read from one source.
    *
-   * @param written the last day on which one of its files was; null for an empty folder, which may
-   *     be the work of a failed download. Only an empty list says that there are none
-   * @param downloads the day of each zip and each answer of the API in it
-   * @param isWhole false if a file that may be a record could not be read
+   * @param written the latest modification day of its files; null for an empty folder, which may
+   * result from a failed download. Only an explicit empty list means "no advisories"
+   * @param downloads the date of each zip and each API response in the source
+   * @param isWhole false if a file that may hold records could not be read
    */
   record Contents(
       Advisories.Source source,
@@ -84,7 +84,11 @@ final class OsvFiles {
       List<LocalDate> downloads,
       boolean isWhole) {
 
-    /** A record that the user adds to a folder does not renew the export beside it. */
+    /**
+     * Returns how current the source is: the date of its oldest download, or else of its newest
+     * record, or else of its files. Downloads come first, so that a record added by the user does
+     * not make an old export look fresh.
+     */
     Optional<LocalDate> day(Instant now) {
       return downloads.stream()
           .min(Comparator.naturalOrder())
@@ -113,7 +117,8 @@ final class OsvFiles {
   }
 
   /**
-   * It has no records for an empty folder or an empty list.
+   * Reads all records of a source. An empty folder or an empty list is no error, and has no
+   * records.
    *
    * @throws IOException with one line that names the file and the cause
    */
@@ -139,7 +144,10 @@ final class OsvFiles {
         files.broken.isEmpty() && files.unread.isEmpty());
   }
 
-  /** A copy of an old export is a new file, so its records tell its age. */
+  /**
+   * Returns the latest modification day in the records, ignoring future dates. It shows an export's
+   * real age, whereas a copy of an old export has a new file time.
+   */
   private static Optional<LocalDate> newest(List<OsvRecord> records, Instant now) {
     return records.stream()
         .map(OsvRecord::modified)
@@ -149,7 +157,8 @@ final class OsvFiles {
   }
 
   private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
-    // Beside answers of the API, a broken file stands for all records of a package.
+    // Among API responses, a broken file may hold all records of a package, so it is an error
+    // rather than a warning.
     if (!broken.isEmpty() && (records.isEmpty() || !pages.isEmpty())) {
       throw new IOException(broken.get(0));
     } else if (records.isEmpty() && (hasOtherFiles || !skipped.isEmpty())) {
@@ -189,10 +198,11 @@ final class OsvFiles {
     }
   }
 
-  /** Whether a file is JSON by its name. It notes any other one. */
+  /** Returns whether a file has a JSON extension. Other files are noted for later warnings. */
   private boolean takes(String name) {
     var isJson = endsWith(name, ".json", ".jsonl");
-    // A product's own repository has these before its first advisory. An export is never empty.
+    // A product's own advisory repository may have only a README or the like before its first
+    // advisory. An export is never empty, so such files are not expected there.
     var isExpected = source.product() != null && ABOUT_A_REPOSITORY.matcher(name).find();
     hasOtherFiles |= !isJson && !isExpected;
     if (endsWith(name, ".yaml", ".yml", ".zip", ".gz", ".tgz")) {
@@ -248,7 +258,10 @@ final class OsvFiles {
     broken.add(fault);
   }
 
-  /** Returns what is wrong with the text, as the rest of a sentence about its file. */
+  /**
+   * Parses the text and adds its records. Returns what is wrong with the text, if anything, as a
+   * phrase to append to the file's name.
+   */
   private Optional<String> parse(String name, String text) throws IOException {
     try (var json = MAPPER.createParser(text)) {
       if (json.nextToken() == null) {

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A package as a record names it. What the record leaves out is empty.
+ * A package as an OSV record names it. Missing values are empty strings.
  *
  * @param name for Maven, {@code GROUP:ARTIFACT}
  */
@@ -22,12 +22,18 @@ record OsvPackage(String ecosystem, String name, String purl) {
     return type().equals("maven");
   }
 
-  /** The numbers of a distribution's package, or of another language's, mean something else. */
+  /**
+   * Returns whether the package uses the product's own version numbers. A Linux distribution's
+   * package or another language's package has different numbers.
+   */
   boolean hasUpstreamVersions() {
     return UPSTREAM.contains(type());
   }
 
-  /** Its package URLs without a version, in lower case: the stated one, and that of its name. */
+  /**
+   * Returns the package's URLs (purls) in lowercase and without a version: the URL that the record
+   * states, and the URL derived from its name.
+   */
   List<String> urls() {
     var type = type().isEmpty() ? (name.contains(":") ? "maven" : "generic") : type();
     var path = name.replaceFirst("^https?://", "").replace(':', '/').replace(" ", "%20");
@@ -38,7 +44,7 @@ record OsvPackage(String ecosystem, String name, String purl) {
         .toList();
   }
 
-  /** Maven's may name a repository after a colon. */
+  /** Returns the ecosystem in lowercase, without the repository that may follow "Maven:". */
   private String type() {
     return ecosystem.split(":", 2)[0].toLowerCase(Locale.ROOT);
   }

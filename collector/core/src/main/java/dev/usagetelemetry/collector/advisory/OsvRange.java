@@ -15,24 +15,27 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads the events of a range, by <a href="https://ossf.github.io/osv-schema/#evaluation">OSV's
- * evaluation</a>.
+ * Converts the events of an OSV range into version ranges, following <a
+ * href="https://ossf.github.io/osv-schema/#evaluation">OSV's evaluation algorithm</a>.
  */
 final class OsvRange {
 
-  /** Numbers with a suffix of any kind, such as {@code 9.0.35-3.57.3}. */
+  /** Matches version numbers followed by any suffix, such as {@code 9.0.35-3.57.3}. */
   private static final Pattern SUFFIXED =
       Pattern.compile(
           "v?(\\d{1,9}(?:\\.\\d{1,9}){1,5})(?=[-+_~]|\\.(?![xX]$)[A-Za-z])([\\w.+~-]{1,64})");
 
   /**
-   * A change in the order of versions.
+   * A version at which a vulnerability begins or ends.
    *
-   * @param kind null if the vulnerability is introduced
+   * @param kind how the affected range ends, or null if the vulnerability is introduced here
    */
   private record Event(PlacedVersion version, @Nullable Kind kind) {}
 
-  /** The last affected version is affected, even if it is also the first one. */
+  /**
+   * Sorts events by version. At the same version, "last_affected" comes after "introduced", so that
+   * this version counts as affected.
+   */
   private static final Comparator<Event> ORDER =
       Comparator.comparing(Event::version)
           .thenComparing(event -> event.kind() == Kind.LAST_AFFECTED);
@@ -48,7 +51,7 @@ final class OsvRange {
   }
 
   /**
-   * What a range says.
+   * The result of reading an OSV range.
    *
    * @param unclear the versions that may be affected too
    */
@@ -78,20 +81,24 @@ final class OsvRange {
     }
     var written = List.copyOf(events);
     events.sort(ORDER);
-    // The specification allows events in any order, so the sorted ones count if they make sense.
+    // OSV allows events in any order, so normally the sorted order counts. The written order is
+    // used only if it alone pairs starts with ends, and has a pair that ends before it starts.
     if (limits.isEmpty() && !alternate(events) && alternate(written) && hasReversedPair(written)) {
       return pairwise(written);
     }
     return new Read(limited(ranges()), List.of());
   }
 
-  /** Whether each beginning is followed by an end. */
+  /** Returns whether the events alternate between a start and an end. */
   private boolean alternate(List<Event> some) {
     return IntStream.range(0, some.size())
         .allMatch(at -> (some.get(at).kind == null) == (at % 2 == firstBeginning()));
   }
 
-  /** The place of the first beginning among the events, which lack a beginning at 0. */
+  /**
+   * Returns the index at which the first "introduced" event is expected. It is 1 if the range
+   * starts at version 0, because that start is not stored as an event.
+   */
   private int firstBeginning() {
     return beginsAtZero ? 1 : 0;
   }
@@ -102,8 +109,9 @@ final class OsvRange {
   }
 
   /**
-   * A pair that ends before it begins is a mistake, by which OSV's evaluation would make every
-   * later version affected. Only the versions between its bounds are in doubt.
+   * Pairs starts and ends in their written order. A pair that ends before it starts is an author's
+   * mistake, for which OSV's algorithm would mark every later version as affected. Here, only the
+   * versions between its bounds become unclear.
    */
   private Read pairwise(List<Event> written) {
     var affected = new ArrayList<VersionRange>();
@@ -121,7 +129,7 @@ final class OsvRange {
     return new Read(affected, unclear);
   }
 
-  /** False if the event is not understood. */
+  /** Adds an event of the range, and returns false if its key or its version is not understood. */
   private boolean add(String key, String version) {
     if (key.equals("introduced") && version.equals("0")) {
       beginsAtZero = true;
@@ -147,8 +155,9 @@ final class OsvRange {
   }
 
   /**
-   * A version with an unknown suffix lies just before or just after the release with its numbers,
-   * so the event moves to that release.
+   * Creates an event, or returns null if the text is not a version. A version with an unknown
+   * suffix lies just before or just after the release with the same numbers, so the event is moved
+   * to that release.
    */
   private @Nullable Event event(String text, @Nullable Kind kind) {
     var placed = PlacedVersion.of(text);
@@ -170,7 +179,9 @@ final class OsvRange {
         : new Event(release, Kind.LAST_AFFECTED);
   }
 
-  /** No version that can be placed lies between a release and its first service pack. */
+  /**
+   * Returns the next version that can be ordered after a release, which is its first service pack.
+   */
   private static PlacedVersion justAfter(PlacedVersion release) {
     return PlacedVersion.of(release + "-SP").orElseThrow();
   }
@@ -192,7 +203,10 @@ final class OsvRange {
     return ranges;
   }
 
-  /** A version must be before one of the limits, and so before the highest. */
+  /**
+   * Cuts the ranges off at the highest of OSV's "limit" events, because a version is affected only
+   * if it is below at least one limit.
+   */
   private List<VersionRange> limited(List<VersionRange> ranges) {
     var highest = limits.stream().max(Comparator.naturalOrder());
     return isEndless || highest.isEmpty()

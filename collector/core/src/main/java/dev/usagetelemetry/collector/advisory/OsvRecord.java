@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the collector takes from a record in <a href="https://ossf.github.io/osv-schema/">OSV's
- * format</a>.
+ * The parts of a record in <a href="https://ossf.github.io/osv-schema/">OSV's format</a> that the
+ * collector uses.
  *
- * @param withdrawn from when on it does not count; null if it does
- * @param rated by its database, in a word
- * @param scored by CVSS, for all of its packages
- * @param packages all that it names
- * @param affected the versions of those that were wanted
+ * @param withdrawn when the record was withdrawn; null if it was not
+ * @param rated the severity that the record's database gives as a word
+ * @param scored the CVSS score for the record as a whole
+ * @param packages all packages that the record names
+ * @param affected the affected versions, only of the packages that the collector needs
  */
 record OsvRecord(
     String id,
@@ -43,10 +43,13 @@ record OsvRecord(
     List<OsvPackage> packages,
     List<Affected> affected) {
 
-  /** In characters: a row of a table. */
+  /** The length to which texts from a record are cut, so that they fit a row of a table. */
   private static final int LONGEST_TEXT = 200;
 
-  /** People who write a record also leave out the time or its offset, which is then UTC. */
+  /**
+   * Parses a timestamp leniently, because authors of records may omit the time or the offset. The
+   * defaults are midnight and UTC.
+   */
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder()
           .parseCaseInsensitive()
@@ -60,8 +63,9 @@ record OsvRecord(
   /**
    * The affected versions of one package.
    *
-   * @param unclear those that may be affected too
-   * @param firstListed the oldest of the releases that it lists; null, like the newest, without any
+   * @param unclear the versions that may be affected too
+   * @param firstListed the oldest release that the entry lists explicitly. Like {@code lastListed},
+   * it is null if the entry lists no releases
    */
   record Affected(
       OsvPackage of,
@@ -72,13 +76,16 @@ record OsvRecord(
       @Nullable PlacedVersion firstListed,
       @Nullable PlacedVersion lastListed) {}
 
-  /** Whether some JSON is a record at all. */
+  /** Returns whether a JSON value looks like an OSV record. */
   static boolean matches(JsonNode json) {
     return !json.path("id").stringValue("").isBlank()
         && (json.has("affected") || json.has("modified"));
   }
 
-  /** Most of an export is about other packages, whose versions are not worth their memory. */
+  /**
+   * Reads a record, keeping version ranges only for the wanted packages. Most of an export is about
+   * other packages, whose ranges would waste memory.
+   */
   static OsvRecord of(JsonNode json, Predicate<OsvPackage> isWanted) {
     var entries = json.path("affected").values();
     var summary = line(json.path("summary"));
@@ -134,7 +141,8 @@ record OsvRecord(
     if (ranges.isEmpty() && unclear.isEmpty()) {
       unclear.add(VersionRange.ALL);
     }
-    // The specification asks for a list of all versions beside a range that not everybody can read.
+    // An explicit list of versions overrides any unclear range, because OSV's specification asks
+    // for a complete list beside a range that not every tool can read.
     return new Affected(
         packageOf(json),
         score(json),
@@ -157,7 +165,10 @@ record OsvRecord(
     return line(json.stringValue(""));
   }
 
-  /** A text in one short line, without characters that steer a terminal or reorder a page. */
+  /**
+   * Sanitizes untrusted text into one short line, without control characters or characters that
+   * change the text direction.
+   */
   static String line(String text) {
     var line = new StringBuilder();
     var all = text.strip();
@@ -169,7 +180,9 @@ record OsvRecord(
     return line.length() < all.length() ? line + "..." : line.toString();
   }
 
-  /** Null if there is none. */
+  /**
+   * Parses a timestamp. Returns null if it is missing, and {@code ifUnreadable} if it is invalid.
+   */
   private static @Nullable Instant time(JsonNode json, @Nullable Instant ifUnreadable) {
     var text = json.stringValue("").strip();
     if (text.isEmpty()) {

@@ -13,20 +13,23 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/** Reads the files of a zip one after the other, in memory. */
+/** Reads the files in a zip of OSV records into memory, one at a time. */
 final class OsvZip {
 
   private static final int MOST_PACKED_MIB = 128;
   private static final int MOST_UNPACKED_MIB = 1024;
 
-  /** Gets the text of a file. */
+  /** Receives the name and the text of each file in the zip. */
   interface Reader {
     void read(String name, String text) throws IOException;
   }
 
   private OsvZip() {}
 
-  /** By its first bytes too, since a download may have any name. */
+  /**
+   * Returns whether a file is a zip, by its extension or by its first bytes, because a download may
+   * have any name.
+   */
   static boolean matches(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return false;
@@ -38,9 +41,9 @@ final class OsvZip {
   }
 
   /**
-   * Reads the files whose names are wanted.
+   * Passes each file whose name is wanted to {@code reader}.
    *
-   * @throws IOException with one line, if the zip is damaged or past a limit
+   * @throws IOException with a one-line reason, if the zip is damaged or exceeds a limit
    */
   static void read(Path file, Predicate<String> isWanted, Reader reader) throws IOException {
     if (Files.size(file) > (long) MOST_PACKED_MIB << 20) {
@@ -48,7 +51,8 @@ final class OsvZip {
           "%s is larger than %d MiB: take the export for Maven alone"
               .formatted(file, MOST_PACKED_MIB));
     }
-    // Names that are not marked as UTF-8 may be in any code page.
+    // Entry names that are not flagged as UTF-8 may be in any code page, and ISO 8859-1 decodes
+    // every byte.
     try (var zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
       requireWithinLimits(file, zip);
       for (var entries = zip.entries(); entries.hasMoreElements(); ) {
@@ -63,7 +67,7 @@ final class OsvZip {
     }
   }
 
-  /** By the sizes that it states, before anything is unpacked. */
+  /** Checks the number of entries and their declared sizes, before anything is unpacked. */
   private static void requireWithinLimits(Path file, ZipFile zip) throws IOException {
     if (zip.size() > OsvFiles.MOST) {
       throw new IOException(file + " has more than 100,000 files");
@@ -78,7 +82,7 @@ final class OsvZip {
     }
   }
 
-  /** The JDK checks neither the stated size nor the checksum. */
+  /** Reads an entry and verifies its declared size and checksum, which the JDK does not check. */
   private static byte[] bytes(ZipFile zip, ZipEntry entry) throws IOException {
     try (var in = zip.getInputStream(entry)) {
       var bytes = in.readNBytes((int) entry.getSize());

@@ -11,12 +11,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells whose a package is, by the URLs that the products, components and libraries name. */
+/**
+ * Finds the products, components and libraries that an OSV package belongs to, by the package URLs
+ * (purls) that they declare.
+ */
 final class Packages {
 
   private final Map<String, Set<String>> byUrl = new HashMap<>();
 
-  /** For URLs that end with a star, by what is before it. */
+  /** The owners of package URLs that end with the wildcard {@code *}, by the prefix before it. */
   private final Map<String, Set<String>> byBeginning = new HashMap<>();
 
   private final Map<OsvPackage, Set<String>> found = new HashMap<>();
@@ -37,7 +40,8 @@ final class Packages {
         add(product.id(), product.packages());
         named.add(product.id());
       } else if (stock != null) {
-        // A schema of a built-in profile that an earlier release has written.
+        // An earlier release wrote this schema of a built-in profile without packages, so use the
+        // packages of the built-in profile.
         add(product.id(), stock.packages());
       } else {
         lacking.add(product.id());
@@ -60,26 +64,26 @@ final class Packages {
     }
   }
 
-  /** Whether a product's own schema names its packages. */
+  /** Returns whether a product's own schema declares its packages. */
   boolean areNamedBy(String id) {
     return named.contains(id);
   }
 
-  /** The products that the user has added, and that have no package. */
+  /** Returns the ids of the user's own products that declare no package. */
   List<String> lacking() {
     return lacking;
   }
 
   /**
-   * Returns the components and libraries that are Maven packages. If a whole export has no record
-   * of one, it has no known advisory. That does not hold for a server, even inside another server,
-   * since its flaws may be filed under its distribution or its image.
+   * Returns the components and libraries that are Maven packages. If a full Maven export has no
+   * record for such a package, it has no known advisory. That does not hold for a server, even
+   * inside another server, because its flaws may be filed under its distribution or its image.
    */
   List<String> coveredByMavenExport() {
     return coveredByMavenExport;
   }
 
-  /** The ids of those that name a package. */
+  /** Returns the ids of the products, components and libraries that declare this package. */
   Set<String> owners(OsvPackage of) {
     return found.computeIfAbsent(of, this::search);
   }

@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the records of one product, and merges them into its advisories. */
+/** Collects the OSV records of one product, and merges them into its advisories. */
 final class ProductRecords {
 
   private final Map<String, OsvRecord> byId = new TreeMap<>();
   private final Set<OsvPackage> packages = new HashSet<>();
   private boolean lacksSome;
 
-  /** Of two copies of a record, the newer one counts. */
+  /** Adds a record. Of two records with the same id, the more recently modified record is kept. */
   void add(OsvRecord record) {
     byId.merge(
         record.id(),
@@ -27,7 +27,10 @@ final class ProductRecords {
         (first, second) -> first.modified().isAfter(second.modified()) ? first : second);
   }
 
-  /** Takes a record only if it is a copy of one of these: it may no longer name the product. */
+  /**
+   * Replaces an already added record with a newer revision, and ignores any other record. The
+   * revision may no longer name this product's packages.
+   */
   void update(OsvRecord record) {
     var known = byId.get(record.id());
     if (known != null && record.modified().isAfter(known.modified())) {
@@ -35,12 +38,12 @@ final class ProductRecords {
     }
   }
 
-  /** Lets the versions of a package count. */
+  /** Declares that a package belongs to this product, so that its affected versions count. */
   void own(OsvPackage of) {
     packages.add(of);
   }
 
-  /** There are more records than were given. */
+  /** Notes that records may be missing, so that no version of this product counts as unaffected. */
   void markIncomplete() {
     lacksSome = true;
   }
@@ -87,7 +90,10 @@ final class ProductRecords {
     return of.affected().stream().filter(entry -> packages.contains(entry.of())).toList();
   }
 
-  /** If one record tells all affected versions, another one may have only commits. */
+  /**
+   * Merges the records of one vulnerability into an advisory. If one record states all affected
+   * versions, the unclear ranges of the others are ignored, as of a record that lists only commits.
+   */
   private Advisory advisory(List<OsvRecord> group, OpenRanges open) {
     var severity = Severity.UNKNOWN;
     var score = 0.0;

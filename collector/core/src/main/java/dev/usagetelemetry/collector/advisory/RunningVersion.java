@@ -3,28 +3,37 @@ package dev.usagetelemetry.collector.advisory;
 import dev.usagetelemetry.version.PlacedVersion;
 
 /**
- * A part of a server, as its message has it: the product, a component or a library.
+ * A product, component or library on a server, with the version that the server's message reports.
  *
- * @param version empty if the message does not tell, and then the server may not even have the part
+ * @param version empty if the message has no version for this part, in which case the server may
+ * not have the part at all
  */
 public record RunningVersion(String id, String version) {
 
-  /** Stands for the parts whose versions were dropped or deleted. Nothing can be known of them. */
+  /**
+   * A placeholder for the parts whose versions were dropped by the intake or deleted, so that they
+   * cannot be checked.
+   */
   public static final RunningVersion LOST =
       new RunningVersion("parts whose versions were dropped", "");
 
-  /** Stands for the components of a node whose message has lost that section to a policy. */
+  /**
+   * A placeholder for the components of a node whose policy removed that section from its message.
+   */
   public static final RunningVersion WITHHELD = new RunningVersion("withheld components", "");
 
-  /** Stands for whatever a node or a service may have reported on a day that cannot be read. */
+  /** A placeholder for whatever a node or a service reported on a day whose file is unreadable. */
   public static final RunningVersion UNREADABLE = new RunningVersion("unreadable messages", "");
 
-  /** Whether the message says that the server has this part. */
+  /** Returns whether the message says that the server has this part. */
   public boolean isReported() {
     return !version.isEmpty();
   }
 
-  /** False also for only zeros, which an agent sends for a version that it cannot read. */
+  /**
+   * Returns whether a real version was reported. A version of only zeros does not count, because an
+   * agent sends that when it cannot read the version.
+   */
   public boolean hasVersion() {
     return isReported()
         && PlacedVersion.of(version).isPresent() == PlacedVersion.ofServer(version).isPresent();

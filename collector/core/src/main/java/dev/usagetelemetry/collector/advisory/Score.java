@@ -5,9 +5,9 @@ import us.springett.cvss.Cvss;
 import us.springett.cvss.CvssV2;
 
 /**
- * What a CVSS vector says about a vulnerability.
+ * The severity and the base score computed from a CVSS vector.
  *
- * @param base its base score, from 0 to 10; 0 if the vector cannot be read
+ * @param base the base score, from 0 to 10; 0 if the vector cannot be parsed
  */
 record Score(Severity severity, double base) {
 
@@ -16,7 +16,10 @@ record Score(Severity severity, double base) {
   private static final Comparator<Score> WORST_FIRST =
       Comparator.comparing(Score::severity).thenComparingDouble(score -> -score.base);
 
-  /** Version 2 has no rating above high. */
+  /**
+   * Computes the score of a CVSS vector, or returns {@link #UNKNOWN} if it is invalid. CVSS version
+   * 2 has no rating above high.
+   */
   static Score ofVector(String vector) {
     try {
       var cvss = Cvss.fromVector(vector.strip());

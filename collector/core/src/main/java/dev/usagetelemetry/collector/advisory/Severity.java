@@ -4,22 +4,22 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.text.Normalizer;
 import java.util.Locale;
 
-/** How severe a vulnerability is, the most severe first. */
+/** How severe a vulnerability is. The constants are ordered from most to least severe. */
 public enum Severity {
   CRITICAL,
   HIGH,
   MEDIUM,
   LOW,
-  /** Its record has no rating that can be read. */
+  /** The advisory has no readable rating. */
   UNKNOWN;
 
-  /** For programs and people alike. */
+  /** Returns the lowercase name, which is used both in JSON and in text for people. */
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** By the words of GitHub, Bitnami, Apache and Red Hat. */
+  /** Parses a severity as GitHub, Bitnami, Apache or Red Hat words it. */
   static Severity ofWord(String word) {
     var plain = Normalizer.normalize(word, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     return switch (plain.replaceAll("[^a-z]", "")) {

@@ -8,10 +8,13 @@ import java.util.Locale;
 public enum Verdict {
   AFFECTED,
   UNAFFECTED,
-  /** The version is missing, cut short or without a place, or the advisories do not tell. */
+  /**
+   * The version is missing, too short to decide or impossible to order, or the advisories are
+   * incomplete.
+   */
   UNKNOWN;
 
-  /** For programs and people alike. */
+  /** Returns the lowercase name, which is used both in JSON and in text for people. */
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -26,7 +29,10 @@ public enum Verdict {
     };
   }
 
-  /** That of a node with both versions: one that is affected decides, and a no needs both. */
+  /**
+   * Combines the results for two parts of a node: the node is affected if either part is, and
+   * unaffected only if both are.
+   */
   public Verdict and(Verdict other) {
     return this == UNAFFECTED || other == AFFECTED ? other : this;
   }

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Gives each of some versions a position, in their order, and those that cannot be placed the last
- * ones. So a range is a run of positions, and no advisory is compared with every version.
+ * Numbers a set of versions in ascending order, with versions that cannot be ordered at the end. A
+ * version range is then a run of consecutive positions, so no advisory has to be compared with
+ * every version.
  */
 public final class VersionIndex {
 
@@ -20,7 +21,7 @@ public final class VersionIndex {
   private final Map<String, Integer> positions = new LinkedHashMap<>();
   private final List<String> texts;
 
-  /** For these versions, as messages have them. */
+  /** Indexes the given versions, which are spelled as in messages. */
   public VersionIndex(Collection<String> versions) {
     versions.stream()
         .distinct()
@@ -35,24 +36,27 @@ public final class VersionIndex {
     return texts.get(position);
   }
 
-  /** That of a version; -1 if it is none of these. */
+  /** Returns the position of a version, or -1 if it is not in this index. */
   public int position(String version) {
     return positions.getOrDefault(version, -1);
   }
 
-  /** Whether one of the versions has a place in their order. */
+  /**
+   * Returns whether an indexed version could be parsed, and so has a place in the order of
+   * versions.
+   */
   public boolean isPlaced(String version) {
     return position(version) < placed.size();
   }
 
-  /** The positions of the versions that can be placed. */
+  /** Returns the positions of the versions that could be parsed and ordered. */
   BitSet placed() {
     var all = new BitSet();
     all.set(0, placed.size());
     return all;
   }
 
-  /** The positions of the versions that an advisory is known to affect. */
+  /** Returns the positions of the versions that an advisory is known to affect. */
   public BitSet affectedBy(Advisory advisory) {
     var affected = within(advisory.ranges());
     affected.andNot(splitBy(advisory.ranges()));
@@ -63,7 +67,10 @@ public final class VersionIndex {
     return affected;
   }
 
-  /** The positions of the versions that are, or may stand for, a release in some ranges. */
+  /**
+   * Returns the positions of the versions that are or may be in the ranges. A shortened version
+   * such as 10.1 may mean releases both inside and outside a range.
+   */
   BitSet touchedBy(List<VersionRange> ranges) {
     var touched = within(ranges);
     touched.or(splitBy(ranges));
@@ -82,7 +89,10 @@ public final class VersionIndex {
     return within;
   }
 
-  /** Only a version that is the beginning of a bound can be on both sides of it. */
+  /**
+   * Returns the positions of shortened versions that mean releases both inside and outside a range.
+   * Only a prefix of a bound, such as 10.1 for 10.1.30, can do that, so only those are checked.
+   */
   private BitSet splitBy(List<VersionRange> ranges) {
     var split = new BitSet();
     for (var range : ranges) {
@@ -99,7 +109,10 @@ public final class VersionIndex {
     return split;
   }
 
-  /** A binary search, for a condition that holds for the oldest versions only. */
+  /**
+   * Returns the first position whose version fails {@code isEarlier}, by binary search. The
+   * condition must hold for all versions before that position and for none after it.
+   */
   private int firstNot(Predicate<PlacedVersion> isEarlier) {
     var low = 0;
     var high = placed.size();

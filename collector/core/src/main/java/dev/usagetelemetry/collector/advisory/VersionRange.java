@@ -10,22 +10,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Affected versions without a gap.
+ * A contiguous range of affected versions.
  *
- * @param introduced the first one; null if all earlier versions are affected
- * @param end null if all later versions are affected
+ * @param introduced the first affected version; null if all earlier versions are affected
+ * @param end the upper bound; null if all later versions are affected
  */
 public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end) {
 
   static final VersionRange ALL = new VersionRange(null, null);
 
-  /** How a range ends. Of two ends at one version, the later kind wins when ranges are joined. */
+  /**
+   * How a range ends. If two joined ranges end at the same version, the constant that is declared
+   * later wins.
+   */
   public enum Kind {
-    /** Before this version, of which nothing is said. */
+    /** The range ends just before this version, which is not known to have a fix. */
     LIMIT,
-    /** Before this version, which has the fix. */
+    /** The range ends just before this version, which has the fix. */
     FIXED,
-    /** After this version. */
+    /** The range includes this version, and ends after it. */
     LAST_AFFECTED
   }
 
@@ -35,7 +38,10 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
     static final Comparator<@Nullable End> ORDER =
         Comparator.nullsLast(Comparator.comparing(End::version).thenComparing(End::kind));
 
-    /** Whether the range ends after a version. */
+    /**
+     * Returns whether the range ends after {@code other}, so that this upper bound still includes
+     * it.
+     */
     boolean isAfter(PlacedVersion other) {
       var order = version.compareTo(other);
       return order > 0 || (order == 0 && kind == Kind.LAST_AFFECTED);
@@ -45,7 +51,7 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
   private static final Comparator<@Nullable PlacedVersion> STARTS =
       Comparator.nullsFirst(Comparator.<PlacedVersion>naturalOrder());
 
-  /** The same versions in as few ranges as possible, the oldest first. */
+  /** Merges overlapping and adjacent ranges, and returns them oldest first. */
   static List<VersionRange> joined(Collection<VersionRange> ranges) {
     var sorted = new ArrayList<>(ranges);
     sorted.removeIf(VersionRange::isEmpty);
@@ -70,7 +76,10 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
     return end == null || later.introduced == null || end.version.compareTo(later.introduced) >= 0;
   }
 
-  /** Whether it has only some of the releases that a version may stand for. */
+  /**
+   * Returns whether this range includes only some of the releases that a shortened version such as
+   * 10.1 may mean.
+   */
   boolean splits(PlacedVersion version) {
     return version.isSplitBy(
         introduced,
@@ -78,14 +87,14 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
         end != null && end.kind == Kind.LAST_AFFECTED);
   }
 
-  /** 10 and 10.1 for a bound 10.1.30. */
+  /** Returns the proper prefixes of both bounds, such as 10 and 10.1 for the bound 10.1.30. */
   List<PlacedVersion> linesOfBounds() {
     return Stream.concat(Stream.ofNullable(introduced), Stream.ofNullable(end).map(End::version))
         .flatMap(bound -> IntStream.range(1, bound.length()).mapToObj(bound::line))
         .toList();
   }
 
-  /** The part before a limit. */
+  /** Returns the part of this range that lies before {@code limit}. */
   VersionRange before(PlacedVersion limit) {
     var cut = new End(limit, Kind.LIMIT);
     var endsEarlier = end != null && !end.isAfter(limit);

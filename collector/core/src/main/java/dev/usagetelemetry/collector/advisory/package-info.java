@@ -1,4 +1,4 @@
-/** Reads security advisories in OSV's format, and tells which versions they affect. */
+/** Reads security advisories in OSV's format, and determines which versions they affect. */
 @NullMarked
 package dev.usagetelemetry.collector.advisory;
 

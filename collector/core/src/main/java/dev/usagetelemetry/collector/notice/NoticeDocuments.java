@@ -21,35 +21,42 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The notices of all products and components. They come from the catalog alone, so they tell
- * nothing about any stored message.
+ * The JSON notices (advisories, releases and ends of support) that agents get for each product and
+ * component. They are built only from the {@link Catalog}, so they reveal nothing about stored
+ * messages.
  */
 public final class NoticeDocuments {
 
-  /** Of no product. */
+  /** The instance without any notices. */
   public static final NoticeDocuments NONE = new NoticeDocuments();
 
-  /** In bytes. The agent drops more than 256 KiB. */
+  /** The size limit for a response. The agent discards a response of more than 256 KiB. */
   private static final int ROOM = 258_000;
 
   private static final int MOST_COMPONENTS = 30;
 
-  /** Each is one JSON object. They are kept as text, since every answer is put together anew. */
+  /**
+   * The notices of each product, component and library as a JSON object, by id. They are kept as
+   * text, because each response is concatenated from several of them.
+   */
   private final Map<String, String> byId = new HashMap<>();
 
   private final Map<String, String> profiles = new HashMap<>();
   private final Map<String, List<String>> libraries = new HashMap<>();
   private final Map<String, String> files = new TreeMap<>();
 
-  /** For each product, the keys of the libraries that it does not report, by their component. */
+  /**
+   * For each product and each component in it, the keys of the libraries that the component does
+   * not report there.
+   */
   private final Map<String, Map<String, List<String>>> unreported = new HashMap<>();
 
   private NoticeDocuments() {}
 
   /**
-   * Writes them.
+   * Builds the notices of all products.
    *
-   * @param today releases of later days are not told yet
+   * @param today releases dated after this day are not announced yet
    */
   public static NoticeDocuments of(
       Products products, Catalog catalog, LocalDate today, Consumer<String> warnings) {
@@ -95,7 +102,11 @@ public final class NoticeDocuments {
     return keys;
   }
 
-  /** Any framework or container may be in another one, or in a vendor's product. */
+  /**
+   * Returns the ids of the components that a product may contain: the parts that its profile names,
+   * plus all frameworks and containers if the product is itself a framework or container, or is not
+   * built in.
+   */
   private static List<String> usualComponents(
       Product product, Map<String, BuiltInProfile> builtIn) {
     var own = builtIn.get(product.profile().orElse(product.id()));
@@ -108,16 +119,19 @@ public final class NoticeDocuments {
         .toList();
   }
 
-  /** For a backend that does not look at a message: by product, each with its usual components. */
+  /**
+   * Returns the notices as static files by product id, each with the product's usual components.
+   * They are for a web server that does not inspect the posted message.
+   */
   public Map<String, String> files() {
     return Collections.unmodifiableMap(files);
   }
 
   /**
-   * The notices of a product, of its libraries and of some components; empty if none of them has
-   * any.
+   * Returns the JSON with the notices of a product, its libraries and the given components, or
+   * empty if none of them has notices.
    *
-   * @param components their ids
+   * @param components the ids of the components
    */
   public Optional<String> about(String product, List<String> components) {
     var known =
@@ -143,8 +157,9 @@ public final class NoticeDocuments {
   }
 
   /**
-   * Returns the document of a component. It names each library of the component that the product
-   * does not report, without advisories, so that the agent can say that they are not checked.
+   * Returns the JSON with a component's notices. It also names, without advisories, each library of
+   * the component that the outer product does not report, so that the agent can say that those are
+   * not checked.
    */
   private String ofComponent(String id, String product) {
     var text = requireNonNull(byId.get(id));
@@ -157,7 +172,10 @@ public final class NoticeDocuments {
     return nested.toString();
   }
 
-  /** Reopens a document, so that further documents can be added as its components. */
+  /**
+   * Returns a joiner that appends a {@code components} array to the JSON object {@code document}.
+   * Each text added to the joiner becomes an element of that array.
+   */
   private static StringJoiner withComponents(String document) {
     return new StringJoiner(
         ",", document.substring(0, document.length() - 1) + ",\"components\":[", "]}");

@@ -17,7 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Writes the notices of one product or component, as docs/endpoint.md describes them. */
 final class NoticeWriter {
 
-  /** In bytes, for the lines and for the advisories. The agent drops more than 256 KiB in all. */
+  /**
+   * The size limit for the release lines in a notice. The limits of all parts must add up to less
+   * than 256 KiB, because the agent discards a larger response.
+   */
   private static final int ROOM_FOR_LINES = 50_000;
 
   private static final int ROOM_FOR_ADVISORIES = 200_000;
@@ -25,10 +28,16 @@ final class NoticeWriter {
   private static final int ROOM_WITH_PACKAGES = 100_000;
   private static final int ROOM_FOR_UNCLEAR = 5_000;
 
-  /** A record of Kafka has a package for each version of Scala. */
+  /**
+   * Limits the packages listed for an advisory, because Kafka's have a package for each Scala
+   * version.
+   */
   private static final int MOST_PACKAGES = 3;
 
-  /** The ids that the agent shows. Any other one could be a sentence. */
+  /**
+   * Matches the advisory ids that the agent will print. Other ids are left out, because they could
+   * be arbitrary text.
+   */
   private static final Pattern ID =
       Pattern.compile(
           "[A-Z]{2,10}(-[A-Z]{2,4})?-(19|20)\\d\\d-\\d{1,7}|GHSA(-[23456789cfghjmpqrvwx]{4}){3}");
@@ -38,9 +47,9 @@ final class NoticeWriter {
   private NoticeWriter() {}
 
   /**
-   * Adds what the catalog says to a document.
+   * Adds the release lines and the advisories of product {@code id} to {@code document}.
    *
-   * @param today releases of later days are not told yet
+   * @param today releases dated after this day are not announced yet
    */
   static void write(
       String id, Catalog catalog, LocalDate today, ObjectNode document, Consumer<String> warnings) {
@@ -59,7 +68,8 @@ final class NoticeWriter {
       return;
     }
     var all = advisories.stream().map(NoticeWriter::advisory).toList();
-    // The names of packages must not take the room of another advisory, or that of a component.
+    // In a long list, drop the package names, so that they do not crowd out an advisory or a
+    // component.
     if (all.toString().length() > ROOM_WITH_PACKAGES) {
       all.forEach(each -> each.remove("packages"));
     }
@@ -73,8 +83,9 @@ final class NoticeWriter {
   }
 
   /**
-   * False if the whole list has to count as incomplete. Agents of 1.0.0 know only that, and must
-   * hear of a doubt that reaches all later versions.
+   * Adds the version ranges for which advisories may be missing. Returns false if the whole list
+   * must be marked incomplete instead, because the ranges do not fit or one has no end. Agents of
+   * 1.0.0 understand only that mark, and must learn of a doubt that covers all later versions.
    */
   private static boolean addUnclear(List<VersionRange> ranges, ObjectNode document) {
     return ranges.isEmpty()
@@ -85,7 +96,10 @@ final class NoticeWriter {
                 ROOM_FOR_UNCLEAR));
   }
 
-  /** Adds the first entries, and tells whether all had room. */
+  /**
+   * Adds entries in order until their JSON would exceed {@code room} characters, and returns
+   * whether all fit.
+   */
   private static boolean fill(ArrayNode array, List<ObjectNode> entries, int room) {
     var left = room;
     for (var entry : entries) {

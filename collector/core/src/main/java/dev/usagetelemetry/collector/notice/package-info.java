@@ -1,4 +1,7 @@
-/** Tells agents and people of newer releases, the end of support, and advisories. */
+/**
+ * Builds the notices that inform agents and their operators of newer releases, the end of support,
+ * and advisories.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.notice;
 

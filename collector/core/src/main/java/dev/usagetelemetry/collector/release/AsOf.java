@@ -10,28 +10,34 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * How new the advisories or the ends of support of a source are.
+ * The date up to which a source of advisories or of support dates is current.
  *
- * @param isDownload false for a file that the user keeps. Such a file changes only when there is
- *     news, so its age is no sign of a fault
+ * @param isDownload false for a file that the user maintains. Such a file changes only when there
+ * is news, so its age is no sign of a fault
  */
 public record AsOf(Path source, LocalDate day, boolean isDownload) {
 
-  /** Both public databases change on most days, and a daily job may fail over a long weekend. */
+  /**
+   * The age after which a download is stale. OSV and endoflife.date change on most days, but a
+   * daily download job may fail over a long weekend.
+   */
   public static final int MOST_DAYS = 7;
 
-  /** The day on which a file was last written. */
+  /** Returns the day, in UTC, on which a file was last modified. */
   public static LocalDate written(Path file) throws IOException {
     return LocalDate.ofInstant(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
   }
 
-  /** Several sources are as old as the oldest download among them, or else as the oldest file. */
+  /**
+   * Returns the source that dates the whole set: the oldest download, or the oldest file if none is
+   * a download.
+   */
   public static Optional<AsOf> oldest(Collection<AsOf> all) {
     return all.stream()
         .min(Comparator.comparing((AsOf each) -> !each.isDownload).thenComparing(AsOf::day));
   }
 
-  /** Whether it should have been downloaded again by now. */
+  /** Returns whether this source is a download that is too old and should be renewed. */
   public boolean isStale(LocalDate today) {
     return isDownload && day.plusDays(MOST_DAYS).isBefore(today);
   }

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The first row of a table of versions: which column has what. Each is -1 if there is none. */
+/**
+ * The column indexes found in the header row of a table of versions. An index is -1 if the table
+ * lacks that column.
+ */
 record ColumnNames(int product, int version, int released, int supportEnds) {
 
   private static final Pattern VERSION =
@@ -22,7 +25,7 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
       Pattern.compile(
           "((release|ga|initial release) )?date|(released|published|available)( on| at| since)?|ga|since|release");
 
-  /** Empty if the cells are not names of columns. */
+  /** Parses a header row, or returns empty if the cells are not column names. */
   static Optional<ColumnNames> of(List<String> cells) {
     var names =
         cells.stream().map(ColumnNames::words).collect(Collectors.toCollection(ArrayList::new));
@@ -35,7 +38,10 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
     return version < 0 ? Optional.empty() : Optional.of(columns);
   }
 
-  /** {@code releaseDate} and {@code Release_Date} are {@code release date}. */
+  /**
+   * Normalizes a column name: both {@code releaseDate} and {@code Release_Date} become {@code
+   * release date}.
+   */
   private static String words(String name) {
     return name.replaceAll("([a-z])([A-Z])", "$1 $2")
         .toLowerCase(Locale.ROOT)
@@ -43,7 +49,10 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
         .strip();
   }
 
-  /** The first column with such a name, which no other takes after it. */
+  /**
+   * Returns the index of the first column that matches, trying the patterns in order, or -1. It
+   * blanks that name in the list, so that a column is assigned only once.
+   */
   private static int take(List<String> names, Pattern... best) {
     for (var pattern : best) {
       for (var at = 0; at < names.size(); at++) {
@@ -56,7 +65,10 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
     return -1;
   }
 
-  /** Whether rows can be read by these names. If not, they are read by their order. */
+  /**
+   * Returns whether the header has enough columns to read rows by name. If not, cells are read by
+   * their order.
+   */
   boolean areComplete() {
     return product >= 0 && (released >= 0 || supportEnds >= 0);
   }

@@ -8,18 +8,19 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Whether a list puts the day or the month first, as its own dates show: {@code 22.05.2026} decides
- * {@code 04.11.2026}. It says nothing about {@code 04/11/2026}, which may be from another hand.
+ * Infers from a list's own dates whether it puts the day or the month first: {@code 22.05.2026}
+ * shows how to read {@code 04.11.2026}. Each separator is inferred separately, because {@code
+ * 04/11/2026} may be from another author.
  */
 final class DateOrder {
   private static final Pattern DATE = Dates.alone("(\\d\\d?)([-/.])(\\d\\d?)\\2((?:19|20)\\d\\d)");
 
-  /** The separators of the dates that can only be read in this way. */
+  /** The separators that occurred in dates that are valid only with the day first. */
   private final Set<String> dayFirst = new HashSet<>();
 
   private final Set<String> monthFirst = new HashSet<>();
 
-  /** Notes what the dates of a line show. */
+  /** Records the order of day and month from each unambiguous date in a line. */
   void learn(String line) {
     for (var date : DATE.matcher(line).results().toList()) {
       var mayBeDayFirst = read(date, true).isPresent();
@@ -29,7 +30,7 @@ final class DateOrder {
     }
   }
 
-  /** The line with the year first in each date whose order is known. */
+  /** Returns the line with each date whose order is known rewritten in ISO format. */
   String settle(String line) {
     return DATE.matcher(line)
         .replaceAll(

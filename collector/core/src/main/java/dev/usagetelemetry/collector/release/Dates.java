@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds dates in a line of a list of versions. */
+/** Finds and parses dates in a line of a version list. */
 final class Dates {
 
   private static final String MONTH =
@@ -36,7 +36,7 @@ final class Dates {
   private static final Pattern YEAR_FIRST =
       Pattern.compile(YEAR + "([-/])(?<month>\\d\\d?)\\2(?<day>\\d\\d?)");
 
-  /** Some products name their versions so, such as 2025.10.10. */
+  /** Matches a date such as 2025.10.10 or 20251010, which some products also use as a version. */
   private static final Pattern LIKE_A_VERSION =
       Pattern.compile(YEAR + "(\\.?)(?<month>\\d\\d)\\2(?<day>\\d\\d)");
 
@@ -51,7 +51,10 @@ final class Dates {
     return Pattern.compile("(?i)(?<![\\w.-])" + date + "(?![\\w-]|\\.\\d)");
   }
 
-  /** The line with each date as one word: without a time, and with a number for its month. */
+  /**
+   * Rewrites each date in a line as a single word, by removing the time and replacing the month's
+   * name with its number.
+   */
   static String asWords(String line) {
     var text = TIME.matcher(line).replaceAll("");
     for (var pattern : WITH_NAMES) {
@@ -70,9 +73,9 @@ final class Dates {
   }
 
   /**
-   * Reads a word; empty if it is no date.
+   * Parses a word as a date, or returns empty if it is not a date.
    *
-   * @param mayBeVersion whether a word such as 2025.10.10 would be a version here
+   * @param mayBeVersion true if a word such as 2025.10.10 must be taken for a version here
    */
   static Optional<WrittenDate> read(String word, boolean mayBeVersion) {
     for (var pattern : mayBeVersion ? List.of(YEAR_FIRST) : List.of(YEAR_FIRST, LIKE_A_VERSION)) {

@@ -23,16 +23,19 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads a saved answer of endoflife.date's API: {@code /api/v1/products/full}, {@code
- * /api/v1/products/NAME}, or the earlier {@code /api/NAME.json}. It builds no tree, which for a bad
- * file could take thirty times its size.
+ * Reads a saved response of endoflife.date's API: {@code /api/v1/products/full}, {@code
+ * /api/v1/products/NAME}, or the older {@code /api/NAME.json}. It streams the JSON, because the
+ * tree of a bad file could take thirty times the file's size.
  */
 final class EndOfLifeFile {
 
   private static final Pattern JSON =
       Pattern.compile("(?:\\s*+(?://|#).*+){0,9}\\s*+(\\{|\\[\\s*+([\\[{\\]\"]|$))");
 
-  /** What browsers and people add to the name of a download. */
+  /**
+   * Matches the prefixes and suffixes that browsers and users add to a downloaded file's name, so
+   * that the product's name remains.
+   */
   private static final Pattern AROUND_NAME =
       Pattern.compile("(?i)^(eol|endoflife)[-_]|([-_]eol)?( ?\\(\\d+\\))?(\\.json)?(\\.txt)?$");
 
@@ -41,15 +44,22 @@ final class EndOfLifeFile {
       Set.of("cycle", "eol", "name", "isEol", "eolFrom", "isEoes", "eoesFrom", LATEST);
 
   /**
-   * A product labels its last phase itself. Most sell it, as "Extended Security Support" or the
-   * like; some give their fixes to everybody.
+   * Matches the label of a last support phase whose fixes are free, and so still count as support.
+   * Each product labels that phase itself, and most sell it, as "Extended Security Support" or the
+   * like.
    */
   private static final Pattern FREE_FIXES = Pattern.compile("(?i)security (support|fixes|updates)");
 
-  /** Messages name no distribution of Java, so this one counts if a file has several. */
+  /**
+   * The Java distribution whose dates are used if a file has several, because messages do not name
+   * a distribution.
+   */
   private static final String USUAL_JAVA = "eclipse-temurin";
 
-  /** No date and no name of a release is long. Values that are skipped may be. */
+  /**
+   * A mapper that limits the strings that are read, because dates and release names are short.
+   * Skipped values may be longer.
+   */
   private static final JsonMapper MAPPER =
       new JsonMapper(
           JsonFactory.builder()
@@ -69,10 +79,10 @@ final class EndOfLifeFile {
   private int releases;
 
   /**
-   * What a file says.
+   * The release lines that were read from one file.
    *
-   * @param lines by the id of their product; none if it is JSON of another kind
-   * @param generated the day of its oldest answer; null if none states it
+   * @param lines the lines by product id; empty if the file is some other JSON
+   * @param generated the day on which the file's oldest response was generated; null if none says
    */
   record Contents(Map<String, List<Release>> lines, @Nullable LocalDate generated) {}
 
@@ -87,7 +97,7 @@ final class EndOfLifeFile {
   }
 
   /**
-   * Reads the text of a file.
+   * Parses the text of a file from endoflife.date.
    *
    * @throws IOException with one line that names the file and the cause
    */
@@ -106,7 +116,10 @@ final class EndOfLifeFile {
     }
   }
 
-  /** curl writes the answers of several URLs one after the other. */
+  /**
+   * Reads all JSON responses in the file. There can be several, because curl concatenates the
+   * responses for several URLs.
+   */
   private Contents answers() throws IOException {
     for (var isFirst = true; json.nextToken() != null; isFirst = false) {
       if (json.isExpectedStartObjectToken()) {
@@ -125,7 +138,10 @@ final class EndOfLifeFile {
     return new Contents(lines, generated);
   }
 
-  /** The earlier API names its product only in the URL. */
+  /**
+   * Reads a response of the older API, an array of release cycles. It does not name its product, so
+   * the file's name must.
+   */
   private void cycles() throws IOException {
     var cycles = releases();
     if (!cycles.isEmpty()) {
@@ -192,7 +208,7 @@ final class EndOfLifeFile {
     }
   }
 
-  /** The values that matter of each release in an array. */
+  /** Reads an array of releases, and returns the needed keys and values of each. */
   private List<Map<String, String>> releases() throws IOException {
     var all = new ArrayList<Map<String, String>>();
     while (nextObject()) {
@@ -201,7 +217,7 @@ final class EndOfLifeFile {
       for (var key = json.nextName(); key != null; key = json.nextName()) {
         var value = json.nextToken();
         if (KEYS.contains(key) && value.isScalarValue() && value != JsonToken.VALUE_NULL) {
-          // As it is written: the number 3.10 is not 3.1.
+          // Take the value as text, because the JSON number 3.10 is a different version from 3.1.
           values.put(key, json.getString().strip());
         } else if (key.equals(LATEST) && value == JsonToken.START_OBJECT) {
           values.put(LATEST, textOf("name"));
@@ -217,7 +233,10 @@ final class EndOfLifeFile {
     return all;
   }
 
-  /** One text of the current object; empty if it has none under this key. */
+  /**
+   * Reads the current JSON object to its end, and returns its string under the key {@code wanted},
+   * or an empty string.
+   */
   private String textOf(String wanted) {
     var text = "";
     for (var key = json.nextName(); key != null; key = json.nextName()) {
@@ -229,7 +248,7 @@ final class EndOfLifeFile {
     return text;
   }
 
-  /** Moves to the next object of an array; false at its end. */
+  /** Advances to the next object in the current array, and returns false at the array's end. */
   private boolean nextObject() {
     while (json.nextToken() != JsonToken.END_ARRAY) {
       if (json.isExpectedStartObjectToken()) {
@@ -255,7 +274,10 @@ final class EndOfLifeFile {
     lines.put(subject.id(), read);
   }
 
-  /** In place of a date, "true" says that support has ended, and "false" that no end is set. */
+  /**
+   * Creates a release line from its end of support, which is a date, "true" if support has ended,
+   * "false" if no end is set, or empty if unknown.
+   */
   private Release line(Subject subject, String name, String end) throws IOException {
     return switch (end) {
       case "" -> Release.unlisted(name);

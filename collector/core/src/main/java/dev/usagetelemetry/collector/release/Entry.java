@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version as a line lists it.
+ * One version from a line of a version list.
  *
- * @param dates of its release and of the end of its support, as far as they are there
+ * @param dates the release date and then the end of support, as far as the line gives them
  */
 record Entry(Subject subject, String version, List<WrittenDate> dates) {
 
@@ -17,7 +17,11 @@ record Entry(Subject subject, String version, List<WrittenDate> dates) {
     return new Entry(subject, version, Stream.concat(dates.stream(), Stream.of(date)).toList());
   }
 
-  /** Without the empty cells that turn out to be of other columns. */
+  /**
+   * Returns this entry without empty date cells, which belong to other columns. With exactly one
+   * date, they stay, because the date's position shows whether it is the release or the end of
+   * support.
+   */
   Entry compact() {
     var written = dates.stream().filter(date -> !(date instanceof WrittenDate.Missing)).toList();
     return written.size() == 1 ? this : new Entry(subject, version, written);
@@ -31,7 +35,10 @@ record Entry(Subject subject, String version, List<WrittenDate> dates) {
     return dates.contains(new WrittenDate.Ambiguous());
   }
 
-  /** Its author may have meant the end of support. */
+  /**
+   * Returns whether this is a release line such as 8.5 with a single date. That date counts as the
+   * release date, although its author may have meant the end of support.
+   */
   boolean isLineWithOneDate() {
     return dates.size() == 1 && VersionNumbers.isLine(version);
   }

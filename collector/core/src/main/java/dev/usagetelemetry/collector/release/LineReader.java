@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lines of a list of versions, one after the other: {@code kafka 4.4.0}, {@code Apache
- * Kafka: v4.4.0}, {@code kafka,4.4.0,4.3.1}, or the rows of a table with named columns.
+ * Parses the lines of a version list in sequence. It accepts {@code kafka 4.4.0}, {@code Apache
+ * Kafka: v4.4.0}, {@code kafka,4.4.0,4.3.1}, and the rows of a table with a header.
  */
 final class LineReader {
 
@@ -20,21 +20,27 @@ final class LineReader {
   private static final Pattern WORDS = Pattern.compile(BLANKS);
 
   /**
-   * A hyphen may belong to a version, as in {@code 5.0-BETA-1}. So only a line that makes no sense
-   * otherwise is split there too, as in {@code kafka-4.4.0}.
+   * Word separators that also split {@code kafka-4.4.0}. They are only the fallback for a line that
+   * cannot be read otherwise, because a hyphen may belong to a version, as in {@code 5.0-BETA-1}.
    */
   private static final Pattern HYPHENS = Pattern.compile(BLANKS + "|(?<=[a-zA-Z])[-/](?=v?\\d)");
 
   private static final Pattern CALENDAR_VERSION = Pattern.compile("(19|20)\\d\\d.*");
 
-  /** No name has more words, and trying each length would take long. */
+  /**
+   * The most words that are tried as a product's name. No real name has more, and trying every
+   * length would be slow.
+   */
   private static final int LONGEST_NAME = 16;
 
   private final Subjects subjects;
   private final DateOrder order = new DateOrder();
   private @Nullable ColumnNames columns;
 
-  /** Looks at the dates of all lines first. */
+  /**
+   * Creates a reader, and scans all lines first to learn whether dates put the day or the month
+   * first.
+   */
   LineReader(Subjects subjects, Stream<String> lines) {
     this.subjects = subjects;
     lines.map(LineReader::withoutComment).forEach(order::learn);
@@ -45,7 +51,8 @@ final class LineReader {
   }
 
   /**
-   * The versions in a line: none if it is a comment or a heading, and empty if it makes no sense.
+   * Parses one line into its versions. Returns an empty list for a comment or a header, and an
+   * empty Optional if the line is not understood.
    */
   Optional<List<Entry>> read(String whole) {
     var line = order.settle(Dates.asWords(withoutComment(whole)));
@@ -64,7 +71,10 @@ final class LineReader {
         .or(() -> byOrder(cells, HYPHENS));
   }
 
-  /** Splits at the first kind of separator that it has outside quotation marks. */
+  /**
+   * Splits a line into cells at tabs, bars, semicolons or commas, using the first of these
+   * separators that occurs outside quotation marks.
+   */
   private static List<String> cells(String line) {
     var unquoted = line.replaceAll("\"[^\"]*\"", "");
     var separator =
@@ -104,7 +114,7 @@ final class LineReader {
     return at < 0 || at >= cells.size() ? List.of() : words(cells.get(at), WORDS);
   }
 
-  /** A cell without a digit, such as "TBD", is empty. */
+  /** Parses the date in a cell. A cell without a digit, such as "TBD", counts as empty. */
   private static WrittenDate date(List<String> cell) {
     return cell.stream()
         .filter(word -> word.matches(".*\\d.*"))
@@ -113,7 +123,12 @@ final class LineReader {
         .orElse(new WrittenDate.Missing());
   }
 
-  /** A word of a line; empty for an empty cell. */
+  /**
+   * A word of a line.
+   *
+   * @param text empty for an empty cell
+   * @param isAlone whether the word fills its cell, or the line has no cells
+   */
   private record Word(String text, boolean isAlone) {}
 
   private Optional<List<Entry>> byOrder(List<String> cells, Pattern between) {
@@ -139,7 +154,10 @@ final class LineReader {
     return Optional.empty();
   }
 
-  /** Versions, each with up to two dates behind it, and remarks; none if anything else is there. */
+  /**
+   * Parses the words after a product's name: versions, each followed by up to two dates, and then
+   * remarks. Returns an empty list if the words do not fit that form.
+   */
   private static List<Entry> entries(Subject product, List<Word> words) {
     var entries = new ArrayList<Entry>();
     var isRemark = false;
@@ -175,7 +193,10 @@ final class LineReader {
         && subject.version().matcher(word).find();
   }
 
-  /** Behind a full version, a bare number is something else, such as the Java that it needs. */
+  /**
+   * Returns whether a word is a release line such as 11 or 8.5. After a full version or a date,
+   * such a number means something else, such as the required Java version.
+   */
   private static boolean isLine(String word, List<Entry> before) {
     return VersionNumbers.isLine(word)
         && (before.isEmpty()

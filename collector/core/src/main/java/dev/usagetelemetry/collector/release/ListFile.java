@@ -6,10 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads a list that a person keeps, and names the lines that it does not understand. */
+/**
+ * Reads a version list that a user maintains, and warns about the lines that it does not
+ * understand.
+ */
 final class ListFile {
 
-  /** No list has such a line, and reading it would take long. */
+  /**
+   * Longer lines are reported as unreadable: no real list has them, and parsing them would be slow.
+   */
   private static final int LONGEST_LINE = 10_000;
 
   private static final int MOST_WARNINGS = 20;
@@ -45,7 +50,7 @@ final class ListFile {
     return all;
   }
 
-  /** What follows the name of the file in each warning. */
+  /** Returns the warnings about a list, each as the text to append to the file's name. */
   private static List<String> summary(List<Entry> entries, List<String> problems) {
     if (entries.isEmpty() && problems.size() != 1) {
       return List.of(

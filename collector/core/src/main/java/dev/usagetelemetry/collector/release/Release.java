@@ -4,13 +4,13 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version that a vendor has released, or a line of them.
+ * A released version, or a release line such as 8.5.x, with its support dates.
  *
- * @param date its first day
+ * @param date the release date
  * @param supportEnds the first day without support
- * @param undated what holds if there is no such day
- * @param latest the newest release of a line, if its entry names it
- * @param endedBy a day without support, if the first such day is not known
+ * @param undated the support status if {@code supportEnds} is null
+ * @param latest the newest release of a line, if the list names it
+ * @param endedBy a day by which support has certainly ended, if the exact day is unknown
  */
 public record Release(
     String version,
@@ -29,7 +29,7 @@ public record Release(
     this(version, date, supportEnds, Support.UNKNOWN);
   }
 
-  /** One of which nothing is known. */
+  /** Returns a release without any dates, for a version that no list has. */
   public static Release unlisted(String version) {
     return new Release(version, null, null);
   }
@@ -53,7 +53,10 @@ public record Release(
     return new Release(name, date, supportEnds, undated, latest, endedBy);
   }
 
-  /** A version from before this line: its support ends no later. */
+  /**
+   * Returns the support of a version that is older than this release line. Its exact end is
+   * unknown, but is no later than this line's end.
+   */
   Release older() {
     return new Release(
         version,
@@ -64,7 +67,10 @@ public record Release(
         supportEnds);
   }
 
-  /** The same with the support of its line, unless it states its own. */
+  /**
+   * Returns this release with the support of its release line, unless it has its own end of
+   * support.
+   */
   Release in(Release line) {
     return supportEnds != null ? this : new Release(version, date, line.supportEnds, line.undated);
   }

@@ -11,22 +11,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the lists say about the versions that begin with some numbers.
+ * The support and the newest release of a release line, which is all versions that begin with the
+ * same numbers.
  *
- * @param numbers such as {@code 10.1}, or those of one version that has its own end of support
- * @param latest its newest release, previews apart
+ * @param numbers the common prefix, such as {@code 10.1}, or a full version that has its own end of
+ * support
+ * @param latest the line's newest release, not counting previews
  * @param supportEnds the first day without support
- * @param undated what holds if there is no such day
+ * @param undated the support status if {@code supportEnds} is null
  */
 public record ReleaseLine(
     String numbers, @Nullable String latest, @Nullable LocalDate supportEnds, Support undated) {
 
   /**
-   * The newest first.
+   * Builds a product's release lines, newest first.
    *
-   * @param lines that are listed, by their numbers
-   * @param latest the newest releases that their entries name
-   * @param versions that are listed
+   * @param lines the listed lines, by their numbers
+   * @param latest the newest release that the list names for a line, by the line's numbers
+   * @param versions the individually listed versions
    */
   static List<ReleaseLine> of(
       Map<String, Release> lines,
@@ -62,9 +64,10 @@ public record ReleaseLine(
   }
 
   /**
-   * The narrowest listed line of a version, or else its first two numbers.
+   * Returns the narrowest listed release line that contains a version, or else the version's first
+   * two numbers if it has more than two.
    *
-   * @param numbers all of its own, and then ever fewer
+   * @param numbers the version's prefixes, longest first, such as 9.4.53, 9.4 and 9
    */
   private static Optional<String> lineOf(List<String> numbers, Set<String> listed) {
     return numbers.stream()

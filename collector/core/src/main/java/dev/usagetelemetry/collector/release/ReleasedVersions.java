@@ -22,10 +22,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The versions and release lines of products, of components and of Java. */
+/**
+ * The released versions and release lines of products, components and Java, with their support
+ * dates, from the files of {@code --versions}.
+ */
 public final class ReleasedVersions {
 
-  /** Stands where the id of a product would. */
+  /** The pseudo product id under which Java's releases are listed. */
   public static final String JAVA = "java";
 
   private static final Logger LOG = LoggerFactory.getLogger(ReleasedVersions.class);
@@ -33,19 +36,23 @@ public final class ReleasedVersions {
   private static final int MOST = 100_000;
   private static final String ANY_PATCH = ".x";
 
-  /** Built-in profiles of a part of another one's releases, which nobody lists by itself. */
+  /**
+   * Maps a built-in profile to the product that it is released with, such as Kafka Connect to
+   * Kafka. Nobody lists such a part's releases separately.
+   */
   private static final Map<String, String> RELEASED_WITH =
       Map.of(
           "kafka-connect", "kafka", "tomcat-jdbc", "tomcat", "infinispan-embedded", "infinispan");
 
   /**
-   * What is listed for one product. {@code 8.5} is both a version and a line, since some products
-   * have such short versions.
+   * The listed releases of one product. {@code 8.5} counts both as a version and as a release line,
+   * because some products have such short versions.
    *
-   * @param versions by their text
-   * @param spellings the same by their place, without the short ones
-   * @param lines by their numbers
-   * @param latest the newest release of each line whose entry names it
+   * @param versions the releases by their text
+   * @param spellings the releases by their parsed version, so that other spellings match; without
+   * the short versions
+   * @param lines the release lines by their numbers
+   * @param latest the newest release of each line for which the list names it
    */
   private record Listed(
       Map<String, Release> versions,
@@ -60,7 +67,10 @@ public final class ReleasedVersions {
 
   private final Map<String, Listed> products = new HashMap<>();
 
-  /** By product, from the files that have every line after it. A list may leave out any. */
+  /**
+   * The oldest release line of each product. Only files from endoflife.date count here, because
+   * they have every later line, whereas a user's list may omit any.
+   */
   private final Map<String, PlacedVersion> oldestLines = new HashMap<>();
 
   private final Set<String> withDates = new HashSet<>();
@@ -70,14 +80,16 @@ public final class ReleasedVersions {
   private ReleasedVersions() {}
 
   /**
-   * Reads lists and files from endoflife.date, and logs what it does not understand. A list wins
-   * over such a file, and otherwise the later one.
+   * Reads users' version lists and files from endoflife.date, and logs what it does not understand.
+   * On a conflict, a user's list wins over endoflife.date, and otherwise the later file wins.
    */
   public static ReleasedVersions in(List<Path> files, Products products) throws IOException {
     return in(files, products, LOG::warn);
   }
 
-  /** The same with another place for the warnings. */
+  /**
+   * Reads version lists and files from endoflife.date, and passes any warnings to {@code warnings}.
+   */
   public static ReleasedVersions in(List<Path> files, Products products, Consumer<String> warnings)
       throws IOException {
     var released = new ReleasedVersions();
@@ -89,7 +101,8 @@ public final class ReleasedVersions {
         var contents = EndOfLifeFile.read(file, text, subjects);
         var lines = contents.lines();
         var day = Objects.requireNonNullElse(contents.generated(), AsOf.written(file));
-        // The user may keep the dates of an added product in that format.
+        // A file that is only about the user's own products is no download, even in
+        // endoflife.date's format.
         released.sources.add(
             new AsOf(file, day, !lines.keySet().stream().allMatch(products::isAdded)));
         lines.forEach(released::addAllLines);
@@ -114,7 +127,10 @@ public final class ReleasedVersions {
     return released;
   }
 
-  /** Lines such as {@code "kafka": "4.4.0",} make a list too. */
+  /**
+   * Reads JSON that is not from endoflife.date as a plain version list, since lines such as {@code
+   * "kafka": "4.4.0",} are valid there.
+   */
   private static List<Entry> listAsJson(Path file, String text, Subjects subjects)
       throws IOException {
     var entries = ListFile.read(file, text, subjects, brackets -> {});
@@ -126,7 +142,8 @@ public final class ReleasedVersions {
   }
 
   /**
-   * A list may begin empty, but one that loses all its releases is most likely a failed download.
+   * Fails if a version list is empty now but was not in {@code before}. A list may start out empty,
+   * but losing all releases most likely means a failed download.
    */
   public void requireNoneEmptiedSince(ReleasedVersions before) throws IOException {
     for (var file : emptyLists) {
@@ -136,7 +153,7 @@ public final class ReleasedVersions {
     }
   }
 
-  /** How new they are. */
+  /** Returns the date of the oldest source file, preferring downloads. */
   public Optional<AsOf> asOf() {
     return AsOf.oldest(sources);
   }
@@ -160,7 +177,11 @@ public final class ReleasedVersions {
     }
   }
 
-  /** A distribution of Java says nothing about the releases before its own first one. */
+  /**
+   * Adds a product's release lines from endoflife.date, and records the oldest line. Java gets no
+   * oldest line, because a distribution says nothing about the Java releases before its own first
+   * release.
+   */
   private void addAllLines(String product, List<Release> lines) {
     lines.forEach(line -> addLine(product, line));
     if (!product.equals(JAVA)) {
@@ -171,7 +192,10 @@ public final class ReleasedVersions {
     }
   }
 
-  /** The day on which a line began is not that of its versions, so it is left out. */
+  /**
+   * Adds a release line without its release date, because that date does not apply to the later
+   * versions in the line.
+   */
   private void addLine(String product, Release release) {
     var version = release.version();
     var name = product.equals(JAVA) ? version.replaceFirst("^1\\.(?=[5-8])|\\.0$", "") : version;
@@ -194,7 +218,10 @@ public final class ReleasedVersions {
     return products.containsKey(id) ? id : RELEASED_WITH.getOrDefault(id, id);
   }
 
-  /** What is known about a version or its line, under the name that is given. */
+  /**
+   * Returns the dates that are known for a version, from its own entry or else from its release
+   * line, labeled with {@code version} as given.
+   */
   public Release about(String product, String version) {
     return release(product, version)
         .or(() -> line(product, version))
@@ -213,13 +240,19 @@ public final class ReleasedVersions {
         : Optional.empty();
   }
 
-  /** The line before which no version has support, unless a list says otherwise. */
+  /**
+   * Returns a product's oldest release line if its support has ended. All earlier versions are then
+   * unsupported too, unless a list says otherwise.
+   */
   public Optional<PlacedVersion> endedBefore(String product, LocalDate today) {
     return Optional.ofNullable(oldestLines.get(listedAs(product)))
         .filter(oldest -> about(product, oldest.toString()).supportOn(today) == Support.ENDED);
   }
 
-  /** The release that is listed for just this version, under the name that it has in the list. */
+  /**
+   * Returns the entry for exactly this version, spelled as in the list. Without its own end of
+   * support, it gets that of its release line.
+   */
   public Optional<Release> release(String product, String version) {
     var listed = listed(product);
     var plain = plain(version);
@@ -232,7 +265,10 @@ public final class ReleasedVersions {
         .map(release -> line(product, version).map(release::in).orElse(release));
   }
 
-  /** The narrowest line that has a version, with a name such as {@code 8.5.x}. */
+  /**
+   * Returns the narrowest listed release line that contains a version, with a name such as {@code
+   * 8.5.x}.
+   */
   public Optional<Release> line(String product, String version) {
     var lines = listed(product).lines();
     return VersionNumbers.lines(version).stream()
@@ -245,30 +281,33 @@ public final class ReleasedVersions {
     return withDates.contains(listedAs(product));
   }
 
-  /** Whether a version of a product is in the list itself, and not only its line. */
+  /** Returns whether this exact version is listed, rather than only its release line. */
   public boolean contain(String product, String version) {
     return release(product, version).isPresent();
   }
 
-  /** Whether a product is listed with exact versions, and without a line. */
+  /** Returns whether a product is listed only with exact versions, and has no release line. */
   public boolean hasOnlyVersionsOf(String product) {
     return products.containsKey(listedAs(product)) && listed(product).lines().isEmpty();
   }
 
-  /** The listed versions of a product, the newest first. */
+  /** Returns the listed versions of a product, newest first. */
   public List<Release> of(String product) {
     return listed(product).versions().values().stream()
         .sorted(Comparator.comparing(Release::version, new VersionOrder().reversed()))
         .toList();
   }
 
-  /** All that is known about a product's lines on a day, the newest first. */
+  /**
+   * Returns a product's release lines, newest first, each with its newest release as of {@code
+   * today}.
+   */
   public List<ReleaseLine> lines(String product, LocalDate today) {
     var listed = listed(product);
     return ReleaseLine.of(listed.lines(), listed.latest(), of(product), today);
   }
 
-  /** {@code v4.4.0} and {@code 4.4.0} are one version. */
+  /** Strips a leading "v", so that {@code v4.4.0} and {@code 4.4.0} are the same version. */
   public static String plain(String version) {
     return version.replaceFirst("^[vV](?=\\d)", "");
   }

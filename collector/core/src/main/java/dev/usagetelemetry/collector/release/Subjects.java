@@ -9,13 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What a list may have releases of, by the names that people and endoflife.date use. */
+/**
+ * Resolves the names that users and endoflife.date write in a version list to a product, a
+ * component, a library or Java.
+ */
 final class Subjects {
 
   /**
    * A product, a component, a library, or Java.
    *
-   * @param version is found in each of its versions
+   * @param version a pattern that each of its versions matches
    */
   record Subject(String id, Pattern version) {
 
@@ -28,7 +31,10 @@ final class Subjects {
   private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
   private static final Pattern DECORATION = Pattern.compile("^(apache|eclipse)|framework$");
 
-  /** The distributions on endoflife.date whose cycles are Java's feature releases. */
+  /**
+   * The names that mean Java, including the distributions on endoflife.date whose release cycles
+   * are Java's feature releases.
+   */
   private static final List<String> JAVAS =
       List.of(
           "java",
@@ -56,7 +62,10 @@ final class Subjects {
 
   private final Map<String, Subject> byName = new HashMap<>();
 
-  /** If two have the same name, an id wins over a name, and a product over all else. */
+  /**
+   * Indexes all names. On a clash, an id wins over a display name, and a product wins over a
+   * component, a library or Java.
+   */
   Subjects(Products products) {
     var java = new Subject(ReleasedVersions.JAVA, ANY_VERSION);
     JAVAS.forEach(name -> byName.put(letters(name), java));
@@ -81,7 +90,10 @@ final class Subjects {
     }
   }
 
-  /** {@code Apache Kafka}, {@code apache-kafka} and {@code kafka} are one. */
+  /**
+   * Looks a name up, ignoring case, punctuation and affixes, so that {@code Apache Kafka}, {@code
+   * apache-kafka} and {@code kafka} all match.
+   */
   Optional<Subject> named(String name) {
     return Optional.ofNullable(byName.getOrDefault(letters(name), byName.get(undecorated(name))));
   }

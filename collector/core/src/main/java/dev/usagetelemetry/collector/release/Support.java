@@ -11,7 +11,7 @@ public enum Support {
   /** No list has the version, or its entry says nothing about support. */
   UNKNOWN;
 
-  /** For programs and people alike. */
+  /** Returns the lowercase name, which is used both in JSON and in text for people. */
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -26,7 +26,10 @@ public enum Support {
     };
   }
 
-  /** That of two parts together: one end decides, and support needs both. */
+  /**
+   * Combines the support of two parts of a node: it has ended if either part's has, and is
+   * supported only if both parts are.
+   */
   public Support and(Support other) {
     return this == SUPPORTED || other == ENDED ? other : this;
   }

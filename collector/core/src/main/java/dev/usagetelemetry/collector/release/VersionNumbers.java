@@ -7,10 +7,16 @@ import java.util.regex.Pattern;
 /** Finds the release lines in the text of a version. */
 final class VersionNumbers {
 
-  /** Bounded, since a long repetition would overflow the stack. */
+  /**
+   * Matches dot-separated numbers. The repetition is bounded, because a long match would overflow
+   * the regex engine's stack.
+   */
   private static final String NUMBERS = "\\d{1,9}(?:\\.\\d{1,9}){0,7}";
 
-  /** A letter right behind the digits makes them the beginning of a commit's hash. */
+  /**
+   * Captures the numbers at the start of a version. Digits that are directly followed by a letter
+   * do not match, because they begin a commit hash.
+   */
   private static final Pattern LEADING =
       Pattern.compile("(?:[a-z]+-)?[vV]?(" + NUMBERS + ")(?![\\p{Alnum}])");
 
@@ -18,12 +24,18 @@ final class VersionNumbers {
 
   private VersionNumbers() {}
 
-  /** Whether it is written as a release line: {@code 11}, {@code 8.5}, {@code 8.5.x}. */
+  /**
+   * Returns whether a text is written as a release line, such as {@code 11}, {@code 8.5} or {@code
+   * 8.5.x}.
+   */
   static boolean isLine(String version) {
     return LINE.matcher(version).matches();
   }
 
-  /** The lines that it may belong to, the narrowest first: 9.4.53, 9.4 and 9. */
+  /**
+   * Returns the release lines that a version may belong to, narrowest first, such as 9.4.53, 9.4
+   * and 9.
+   */
   static List<String> lines(String version) {
     var leading = LEADING.matcher(version);
     var lines = new ArrayList<String>();

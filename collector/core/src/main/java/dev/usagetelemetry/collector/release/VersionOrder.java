@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts any texts by the order of {@link PlacedVersion}, the oldest first. One without a place of
- * its own stands beside the release with its numbers, and one without numbers before all.
+ * Sorts arbitrary version strings, oldest first, by the order of {@link PlacedVersion}. A string
+ * that cannot be parsed sorts next to the release with the same numbers, and a string without
+ * numbers sorts first.
  */
 public final class VersionOrder implements Comparator<String> {
 
@@ -20,7 +21,7 @@ public final class VersionOrder implements Comparator<String> {
       Comparator.comparing(
               VersionOrder::nearest,
               Comparator.nullsFirst(Comparator.<PlacedVersion>naturalOrder()))
-          // So that build 9 comes before build 10.
+          // Shorter text first, so that build 9 sorts before build 10.
           .thenComparing(String::length)
           .thenComparing(Comparator.naturalOrder());
 
@@ -29,7 +30,7 @@ public final class VersionOrder implements Comparator<String> {
     return ORDER.compare(first, second);
   }
 
-  /** Whether it comes before its release, as a snapshot or a release candidate does. */
+  /** Returns whether a version is a pre-release, such as a snapshot or a release candidate. */
   public static boolean isPreview(String version) {
     var nearest = nearest(version);
     return nearest != null && nearest.isPreview();

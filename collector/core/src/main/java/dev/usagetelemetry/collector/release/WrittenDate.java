@@ -2,15 +2,15 @@ package dev.usagetelemetry.collector.release;
 
 import java.time.LocalDate;
 
-/** A date in a list of versions, in any of the ways that people and spreadsheets write one. */
+/** The result of parsing a date that a user or a spreadsheet wrote in a version list. */
 sealed interface WrittenDate {
 
-  /** It can be read in one way only. */
+  /** A date that has only one possible reading. */
   record Clear(LocalDate day) implements WrittenDate {}
 
-  /** Day and month could be each other's, or the day or the century is missing. */
+  /** A date whose day and month could be swapped, or whose day or century is missing. */
   record Ambiguous() implements WrittenDate {}
 
-  /** An empty cell, which keeps the place of a date. */
+  /** An empty cell where a date could be, which keeps later dates in their positions. */
   record Missing() implements WrittenDate {}
 }

@@ -1,4 +1,4 @@
-/** The versions that a vendor has released, and their order. */
+/** Reads lists of released versions with their support dates, and orders versions. */
 @NullMarked
 package dev.usagetelemetry.collector.release;
 
