@@ -6,14 +6,17 @@ import java.time.format.DateTimeParseException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Values of options that have bounds. What is out of bounds is refused before anything starts. */
+/**
+ * Converters for command-line options with a limited range. They reject a bad value before anything
+ * starts.
+ */
 final class Bounds {
 
   private static final int HIGHEST_PORT = 65_535;
 
   private Bounds() {}
 
-  /** A port, or 0 for any free one. */
+  /** Accepts a port number, or 0 for any free port. */
   static final class Port implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {
@@ -21,7 +24,7 @@ final class Bounds {
     }
   }
 
-  /** A number that is not negative. */
+  /** Accepts an integer that is not negative. */
   static final class Count implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {
@@ -36,12 +39,14 @@ final class Bounds {
         return number;
       }
     } catch (NumberFormatException none) {
-      // As out of bounds.
+      // Text that is not a number gets the same error as a number out of range.
     }
     throw new TypeConversionException("'" + value + "' is not a number " + allowed);
   }
 
-  /** How long to keep messages. No period that removes everything, such as P0D. */
+  /**
+   * Accepts a retention period of at least one day. A period such as P0D would remove all messages.
+   */
   static final class Retention implements ITypeConverter<Period> {
     @Override
     public Period convert(String value) {
@@ -51,7 +56,7 @@ final class Bounds {
           return period;
         }
       } catch (DateTimeParseException | ArithmeticException none) {
-        // As out of bounds.
+        // Text that is not a period gets the same error as a period that is too short.
       }
       throw new TypeConversionException(
           "'" + value + "' is not a period of a day or more, such as P90D or P1Y");

@@ -29,7 +29,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Deletes messages or a field from a folder. */
+/** The command {@code delete}, which removes messages or a field from a data folder. */
 @Command(
     name = "delete",
     description = {
@@ -41,7 +41,10 @@ import picocli.CommandLine.TypeConversionException;
 final class DeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  /** The options that all commands inherit have another {@code --version}. */
+  /**
+   * This command declares {@code --help} itself, because the standard help options include a {@code
+   * --version} that would clash with this command's own.
+   */
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -90,7 +93,10 @@ final class DeleteCommand implements Callable<Integer> {
   @Option(names = "--yes", description = "Deletes it. This cannot be undone.")
   private boolean isConfirmed;
 
-  /** Java would also take a receipt that was cut off, as another one. */
+  /**
+   * Accepts only a complete UUID as a receipt. {@link UUID#fromString} would read a truncated
+   * receipt as a different UUID.
+   */
   static final class Receipt implements ITypeConverter<UUID> {
     @Override
     public UUID convert(String typed) {
@@ -103,7 +109,7 @@ final class DeleteCommand implements Callable<Integer> {
     }
   }
 
-  /** Takes no date that could be read in two ways. */
+  /** Accepts only an ISO date, because other formats could swap day and month. */
   static final class Day implements ITypeConverter<LocalDate> {
     @Override
     public LocalDate convert(String typed) {
@@ -149,7 +155,10 @@ final class DeleteCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** A full disk may have no room for a scratch folder, but a whole day can still be removed. */
+  /**
+   * Opens the data folder for writing. If a full disk has no room for the scratch folder, returns
+   * the read-only instance instead, with which a whole day can still be removed.
+   */
   private DataFolder toChange(DataFolder asRead) throws IOException {
     try {
       return DataFolder.in(folder);
@@ -162,7 +171,8 @@ final class DeleteCommand implements Callable<Integer> {
   }
 
   private Selection selection() {
-    // A script's variable that is not set must not lift a condition.
+    // Reject empty values, so that an unset variable in a script cannot remove a condition and
+    // delete more than intended.
     for (var option : spec.commandLine().getParseResult().matchedOptions()) {
       require(
           option.originalStringValues().stream().noneMatch(value -> value.matches("[\\s,'\"]*")),
@@ -204,7 +214,10 @@ final class DeleteCommand implements Callable<Integer> {
     }
   }
 
-  /** A mistyped name must not look like a field that is gone. */
+  /**
+   * Fails if no message, schema or earlier deletion has the field, so that a mistyped name is not
+   * reported as deleted.
+   */
   private static void requireKnown(
       DataFolder data, Selection.Fields selection, List<Finding> findings) throws IOException {
     if (findings.stream()

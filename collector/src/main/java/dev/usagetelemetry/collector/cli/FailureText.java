@@ -9,7 +9,7 @@ import java.nio.file.NotDirectoryException;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in one line why a command failed. */
+/** Turns an exception into one line that tells the user why a command failed. */
 final class FailureText {
 
   private FailureText() {}
@@ -25,7 +25,10 @@ final class FailureText {
         : line;
   }
 
-  /** Java's messages have only the file's name. */
+  /**
+   * Returns words for common file errors, whose messages in Java have only the file's name. Returns
+   * null for other errors.
+   */
   private static @Nullable String reason(FileSystemException failure) {
     if (failure instanceof NoSuchFileException) {
       return "does not exist";

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How much the figures tell. */
+/** The options that control how much detail the page's figures reveal. */
 final class FigureOptions {
 
   private static final int MOST_CROSSED = 10;
@@ -64,7 +64,10 @@ final class FigureOptions {
     return rules(products).with(releases.read(products));
   }
 
-  /** The same without versions and advisories. */
+  /**
+   * Returns the publication policy from the options alone, without reading version lists and
+   * advisories.
+   */
   PublicationPolicy rules(Products products) {
     var threshold = new Threshold(requireNonNullElse(minGroup, isOwnFleet ? 1 : MIN_GROUP));
     if (isOwnFleet && !threshold.hidesNothing()) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tries out a collector with a synthetic fleet. */
+/** The command {@code fleet}, which feeds a collector with the messages of a synthetic fleet. */
 @Command(
     name = "fleet",
     description = "Sends messages from a synthetic fleet to a collector on this machine.")
@@ -36,7 +36,7 @@ final class FleetCommand implements Callable<Integer> {
 
   private static final List<String> USUAL = List.of("kafka", "tomcat", "cassandra");
 
-  /** How many days are stored between two lines of progress. */
+  /** The number of days that are stored between two progress messages. */
   private static final int PROGRESS = 10;
 
   @Option(

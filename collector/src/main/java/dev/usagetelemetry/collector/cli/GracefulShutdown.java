@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the command finish its work before the JVM ends. SIGTERM then ends it with status 0, since
- * service managers take any other for a failure. Ctrl+C keeps its own status.
+ * Lets a command finish its work before the JVM exits. After SIGTERM, the exit status is 0, because
+ * service managers take any other status for a failure. Ctrl+C keeps its usual status.
  */
 final class GracefulShutdown implements AutoCloseable {
 
@@ -15,9 +15,9 @@ final class GracefulShutdown implements AutoCloseable {
   private final Runnable action;
 
   /**
-   * Takes effect at once.
+   * Installs the shutdown hook and the SIGTERM handler.
    *
-   * @param action runs when the command is asked to end
+   * @param action runs when the command is asked to stop
    */
   GracefulShutdown(Runnable action) {
     this.action = action;
@@ -26,8 +26,8 @@ final class GracefulShutdown implements AutoCloseable {
   }
 
   /**
-   * By reflection, since javac warns of this class, and not every JVM has it. Without it, the
-   * shutdown hook alone has to do.
+   * Installs a SIGTERM handler with {@code sun.misc.Signal}. It uses reflection, because javac
+   * warns about that class and not every JVM has it.
    */
   private void handleTermination() {
     try {
@@ -47,7 +47,8 @@ final class GracefulShutdown implements AutoCloseable {
           .getMethod("handle", signal, handler)
           .invoke(null, signal.getConstructor(String.class).newInstance("TERM"), stopping);
     } catch (ReflectiveOperationException | RuntimeException onlyTheHook) {
-      // It ends just as well, with status 143.
+      // Without the signal handler, the shutdown hook still stops the command cleanly, but the exit
+      // status is 143.
     }
   }
 
@@ -67,12 +68,12 @@ final class GracefulShutdown implements AutoCloseable {
     }
   }
 
-  /** Returns when the command is asked to end. */
+  /** Blocks until the command is asked to stop. */
   void await() throws InterruptedException {
     asked.await();
   }
 
-  /** Lets the JVM end. */
+  /** Signals that the command has finished, so that the shutdown hook lets the JVM exit. */
   @Override
   public void close() {
     done.countDown();

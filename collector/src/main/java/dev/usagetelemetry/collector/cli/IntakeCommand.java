@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Receives messages and stores nothing, so any number of intakes can run behind a load balancer.
+ * The command {@code intake}, which receives messages and writes them to Kafka. It keeps no state,
+ * so any number of intakes can run behind a load balancer.
  */
 @Command(name = "intake", description = "Receives messages and writes them to a Kafka topic.")
 final class IntakeCommand implements Callable<Integer> {

@@ -26,7 +26,9 @@ final class KafkaOptions {
       description = "A jar, or a folder of jars, with classes that --command-config names.")
   private List<Path> jars = List.of();
 
-  /** The cluster with a topic that is named {@code kafka:HOST:PORT/TOPIC}. */
+  /**
+   * Returns the Kafka client settings for a topic that is given as {@code kafka:HOST:PORT/TOPIC}.
+   */
   ClientSettings settings(String topic) throws IOException {
     return ClientSettings.of(Topic.of(topic), file, Plugins.in(jars));
   }

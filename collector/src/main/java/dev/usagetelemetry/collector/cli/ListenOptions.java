@@ -26,7 +26,10 @@ final class ListenOptions {
 
   @Mixin private ServerOptions server;
 
-  /** Reads the secrets too, so call it before anything takes time or changes a file. */
+  /**
+   * Returns the server's settings. This also validates the password and the tokens, so call it
+   * before any slow work or any change to a file.
+   */
   Listening listening(boolean isOwnFleet) {
     return server.listening(port, perAddress, isOwnFleet);
   }

@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The folder of a collector that keeps running, with its page. {@code run} and {@code store} differ
- * only in where the messages come from.
+ * The data folder of a long-running collector, together with its page and its background tasks. The
+ * commands {@code run} and {@code store} share it, and differ only in where messages come from.
  */
 final class LiveFolder {
 
@@ -40,7 +40,10 @@ final class LiveFolder {
   private final Archive archive;
   private final FileWatch deletions;
 
-  /** Opens the folder, and reads the files that the options name. */
+  /**
+   * Opens the data folder, and reads the schemas, version lists and advisories that the options
+   * name.
+   */
   LiveFolder(
       Path folder,
       Period keep,
@@ -55,7 +58,8 @@ final class LiveFolder {
     this.metrics = metrics;
     this.news = new News(known.reloaded(data, metrics), choice, figures.releases(), metrics, clock);
     this.rules = figures.rules(news.state().all());
-    // Days that were stored before --products are still packed, and removed in time.
+    // The archive gets all products, not just those in --products, so that days stored earlier for
+    // other products are still packed and expired.
     this.archive = new Archive(data, news.state().all());
     this.deletions = new FileWatch(List.of(data.deletionMark()));
   }
@@ -69,10 +73,10 @@ final class LiveFolder {
   }
 
   /**
-   * Begins to pack and expire days, and to follow changed files.
+   * Starts the background tasks that pack and expire days, renew the page and reload changed files.
    *
-   * @param isReady whether messages can be stored
-   * @return what readers get at each moment
+   * @param isReady whether messages can be stored, for the health check
+   * @return a supplier of the documents that the server currently serves
    */
   Supplier<Documents> start(DayWriter writer, BooleanSupplier isReady) {
     ArchiveMaintenance.start(archive, writer, keep);

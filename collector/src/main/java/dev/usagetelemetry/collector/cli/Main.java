@@ -23,7 +23,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code java -jar usage-telemetry-collector.jar COMMAND}. */
+/** The entry point of {@code java -jar usage-telemetry-collector.jar COMMAND}. */
 @Command(
     name = "usage-telemetry-collector",
     description = "Receives messages from the usage telemetry agent, and makes a page of charts.",
@@ -48,7 +48,7 @@ public final class Main implements Runnable {
 
   Main() {}
 
-  /** The version that the build has written into the jar. */
+  /** Provides the version from the jar's manifest for {@code --version}. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -62,7 +62,8 @@ public final class Main implements Runnable {
    * @param arguments the command, then its options
    */
   public static void main(String[] arguments) throws ReflectiveOperationException {
-    // Not "instanceof LibraryLoader": the second copy of this class has its own copy of that one.
+    // Compare class names instead of using instanceof: when main runs again inside a LibraryLoader,
+    // it sees a separate copy of the class LibraryLoader.
     if (Main.class.getClassLoader() instanceof URLClassLoader usual
         && !usual.getClass().getName().equals(LibraryLoader.class.getName())
         && LibraryLoader.isNeeded()) {
@@ -78,16 +79,22 @@ public final class Main implements Runnable {
     }
   }
 
-  /** Numbers go into SQL and into files, which have the same bytes on every machine. */
+  /**
+   * Switches to the root locale and to UTF-8 output, because numbers are formatted into SQL and
+   * into files, which must be the same on every machine.
+   */
   private static void ignoreLocale() {
     Locale.setDefault(Locale.ROOT);
-    // A console of Windows needs its own code page.
+    // Not on Windows, whose console needs its own code page.
     if (File.separatorChar == '/') {
       System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8));
     }
   }
 
-  /** Reads each {@code @file} with {@link OptionsFile}. */
+  /**
+   * A command line that expands each {@code @file} argument with {@link OptionsFile} instead of
+   * picocli's own reader.
+   */
   private static final class WithOptionsFiles extends CommandLine {
     WithOptionsFiles() {
       super(new Main());
@@ -103,7 +110,7 @@ public final class Main implements Runnable {
     }
   }
 
-  /** All commands, with what they print if they fail. */
+  /** Builds the command line with all commands and their error handlers. */
   static CommandLine commandLine() {
     return new WithOptionsFiles()
         .setExpandAtFiles(false)
@@ -118,7 +125,10 @@ public final class Main implements Runnable {
     new CommandLine(this).setUsageHelpWidth(WIDTH).usage(System.out);
   }
 
-  /** Prints one line for an expected failure. Any other is a bug and needs its stack trace. */
+  /**
+   * Prints one line for an expected failure, and returns exit status 1. Any other exception is a
+   * bug, and is rethrown for its stack trace.
+   */
   private static int failed(Exception failure, CommandLine command) throws Exception {
     if (failure instanceof UncheckedIOException wrapper) {
       return failed(requireNonNull(wrapper.getCause()), command);

@@ -20,11 +20,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The schemas, versions and advisories of a running collector. A broken file of one kind does not
- * hold back the others.
+ * The current schemas, version lists and advisories of a running collector, reloaded when their
+ * files change. A broken file of one kind does not keep the other kinds from being reloaded.
  */
 final class News {
-  /** All that they say on one day. */
+  /**
+   * A snapshot of the products, version lists, advisories and notices, valid for one day.
+   *
+   * @param chosen the products that {@code --products} selects from {@code all}
+   */
   record State(
       Products all, Products chosen, Catalog catalog, NoticeDocuments notices, LocalDate day) {}
 
@@ -55,7 +59,10 @@ final class News {
     return state;
   }
 
-  /** Something that is made from the state now, and again from each new one. */
+  /**
+   * Returns a supplier of a value that {@code maker} computes from the current state, and computes
+   * again whenever the state changes.
+   */
   synchronized <T> Supplier<T> derived(Function<State, T> maker) {
     var value = new AtomicReference<>(maker.apply(state));
     followers.add(next -> value.set(maker.apply(next)));
@@ -63,8 +70,8 @@ final class News {
   }
 
   /**
-   * Whether there is a new state. Each day has one, since notices leave out the releases of later
-   * days.
+   * Reloads changed files, and returns whether the state has changed. It also changes with each new
+   * day, because notices leave out releases that are dated in the future.
    */
   synchronized boolean refresh() {
     var hasSchemas = schemas.refresh(false);

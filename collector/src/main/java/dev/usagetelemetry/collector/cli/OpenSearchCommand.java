@@ -6,7 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Prepares OpenSearch for {@code store} and {@code publish}. */
+/**
+ * The command {@code opensearch}, which prints the index template and the roles that {@code store}
+ * and {@code publish} need.
+ */
 @Command(
     name = "opensearch",
     description = "Prints the index template and the roles that OpenSearch needs.")

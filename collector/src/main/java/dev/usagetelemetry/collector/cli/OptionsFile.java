@@ -16,22 +16,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces each {@code @file} in a command line with the words in that file, as people save them.
- * picocli's own reader takes each backslash for an escape and each {@code #} for a comment, and
- * knows no byte order mark.
+ * Replaces each {@code @file} argument with the words in that file. It is used instead of picocli's
+ * own reader, which takes every backslash for an escape and every {@code #} for a comment, and does
+ * not handle a byte order mark.
  */
 final class OptionsFile {
 
   /**
-   * Up to 1.1.0, a backslash within quotes had to be doubled, and such a value still means that.
+   * Matches a quoted value in which every backslash escapes a backslash or a quote. Releases up to
+   * 1.1.0 required such escapes, so these values are still unescaped.
    */
   private static final String ESCAPED = "\"(?<escaped>(?:[^\"\\\\]++|\\\\[\\\\\"])*+)\"(?=\\s|$)";
 
-  /** A quote that is not closed ends with its line. Word processors make the curly ones. */
+  /**
+   * Matches a value in double, single or curly quotes (from a word processor), taken literally. An
+   * unclosed quote extends to the end of its line.
+   */
   private static final String LITERAL =
       "\"(?<straight>[^\"]*+)\"?|'(?<single>[^']*+)'?|\u201c(?<curly>[^\u201d]*+)\u201d?";
 
-  /** A quote counts at the start of a word, or after a name and an equals sign. */
+  /**
+   * Matches a comment or one argument. A quotation mark starts a quoted value only at the beginning
+   * of a word or after {@code name=}.
+   */
   private static final Pattern WORD =
       Pattern.compile(
           "(?<comment>#.*)|(?<name>(?:[\\w-]++=)*+)(?:%s|%s)|\\S++".formatted(ESCAPED, LITERAL));
@@ -72,7 +79,8 @@ final class OptionsFile {
   private static List<String> split(String text) {
     var split = new ArrayList<String>();
     for (var line : text.lines().toList()) {
-      // A command that was copied from a shell has a backslash at the end of its lines.
+      // Ignore a trailing backslash, which a command copied from a shell has as a line
+      // continuation.
       var found = WORD.matcher(line.replaceFirst("\\s\\\\\\s*$", ""));
       while (found.find() && found.group("comment") == null) {
         split.add(

@@ -4,7 +4,9 @@ import dev.usagetelemetry.collector.schema.Products;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The option that limits a collector to a vendor's own products. */
+/**
+ * The option {@code --products}, which limits a collector to some products, such as a vendor's own.
+ */
 final class ProductChoice {
 
   @Option(

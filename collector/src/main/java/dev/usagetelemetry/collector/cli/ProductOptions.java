@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** The option for additional products. */
+/** The option {@code --schema}, which adds products beyond the built-in products. */
 final class ProductOptions {
 
   @Option(
@@ -26,14 +26,17 @@ final class ProductOptions {
               + " command 'dictionary --format json-schema' writes it. Repeatable: the schemas of one product add up.")
   private List<Given> given = new ArrayList<>();
 
-  /** A file, and the id before it if there is one. */
+  /** A value of {@code --schema}: a file, and the product id if it was given as {@code ID=FILE}. */
   private record Given(Optional<String> id, Path file) {
     NamedSchema named() {
       return id.map(name -> new NamedSchema(name, file)).orElseGet(() -> NamedSchema.of(file));
     }
   }
 
-  /** Takes the id off first: with it, a file on a drive of Windows is no valid path. */
+  /**
+   * Parses {@code [ID=]FILE}. The id is split off before the path is parsed, because {@code
+   * id=C:\file} is not a valid path on Windows.
+   */
   private static final class SchemaArgument implements ITypeConverter<Given> {
     @Override
     public Given convert(String typed) {
@@ -44,22 +47,22 @@ final class ProductOptions {
     }
   }
 
-  /** The schemas, each with the id of its product. */
+  /** Returns the schema files from {@code --schema}, each with the id of its product. */
   List<NamedSchema> schemas() {
     return given.stream().map(Given::named).toList();
   }
 
-  /** The products that the agent knows, and those with a schema. */
+  /** Returns the built-in products plus the products from {@code --schema}. */
   Products products() throws IOException {
     return Products.withNamed(BundledSchemas.read(), schemas());
   }
 
-  /** The products with a schema. */
+  /** Returns the ids of the products from {@code --schema}. */
   List<String> ids() {
     return schemas().stream().map(NamedSchema::id).distinct().toList();
   }
 
-  /** The products for a command that keeps running. */
+  /** Returns the products as a value that is reloaded when a schema file changes. */
   Reloaded<Products> reloaded(MeterRegistry metrics) throws IOException {
     return new Reloaded<>(
         "schema",
@@ -68,7 +71,10 @@ final class ProductOptions {
         (before, warnings) -> products());
   }
 
-  /** The same for one that stores messages in a folder, which keeps each schema. */
+  /**
+   * Returns the products as a value that is reloaded when a schema file or the list of deleted
+   * fields changes. Each load saves a copy of new schemas in the data folder.
+   */
   Reloaded<Products> reloaded(DataFolder data, MeterRegistry metrics) throws IOException {
     var files =
         Stream.concat(given.stream().map(Given::file), Stream.of(data.deletedFields())).toList();

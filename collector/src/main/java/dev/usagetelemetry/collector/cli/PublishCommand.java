@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Writes the page as files. */
+/** The command {@code publish}, which writes the page as static files. */
 @Command(
     name = "publish",
     description = "Writes the page and its figures as files for any web server.")
@@ -41,7 +41,7 @@ final class PublishCommand implements Callable<Integer> {
 
   private static final int ALERT = 3;
 
-  /** One of the two. */
+  /** Where the messages are read from: either a data folder or OpenSearch. */
   private static final class Source {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = StorageHelp.FOLDER)
@@ -88,7 +88,7 @@ final class PublishCommand implements Callable<Integer> {
       })
   private List<Rule> alerts = List.of();
 
-  /** Reads a rule as people type it. */
+  /** Parses a value of {@code --alert}, such as {@code dip=30%}. */
   static final class AlertRule implements ITypeConverter<Rule> {
     @Override
     public Rule convert(String typed) {
@@ -112,7 +112,8 @@ final class PublishCommand implements Callable<Integer> {
         data == null
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
             : figures(data, products, policy);
-    // A disclosure links to this page before the product has any figures.
+    // Write the "What we collect" page of each product from --schema even if it has no figures yet,
+    // because the agent's disclosure text links to that page.
     Publication.writeDictionaries(known.ids(), choice.of(products), policy.withServices(), to);
     Publication.write(figures, products, to);
     Publication.writeNotices(
@@ -133,7 +134,10 @@ final class PublishCommand implements Callable<Integer> {
             .formatted(policy.threshold().minGroup());
   }
 
-  /** Makes a copy first, so that the same queries work. */
+  /**
+   * Computes the figures from OpenSearch. It first copies all messages into a temporary data
+   * folder, so that the usual DuckDB queries can be used.
+   */
   private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy)
       throws Exception {
     var folder = Files.createTempDirectory("telemetry");

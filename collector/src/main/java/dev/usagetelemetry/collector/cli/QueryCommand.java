@@ -28,7 +28,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Answers questions in SQL. */
+/** The command {@code query}, which runs a user's SQL or a predefined query on the stored data. */
 @Command(
     name = "query",
     description = {
@@ -108,11 +108,13 @@ final class QueryCommand implements Callable<Integer> {
       throws IOException, SQLException, InterruptedException {
     var today = LocalDate.now(Clock.systemUTC());
 
-    // A result has no place for the page's notes.
+    // The page notes days that are dated in the future. A query's result has no place for that
+    // note, so it goes to standard error.
     DayNotes.future(messages, today)
         .ifPresent(note -> spec.commandLine().getErr().println("query: " + note.words()));
     var policy = figureOptions.policy(products);
-    // The days of other products are not read, and must not look like damaged ones.
+    // Compute figures only for the chosen product. The files of other products are not read, so
+    // their days would be reported as damaged.
     var chosen = product == null ? products : products.only(List.of(product));
     var maker = new FiguresMaker(messages, chosen, policy);
     var answering =

@@ -22,7 +22,9 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What is known about the releases of products. */
+/**
+ * The options {@code --versions} and {@code --advisories}, which describe the releases of products.
+ */
 final class ReleaseOptions {
 
   @Option(
@@ -42,7 +44,7 @@ final class ReleaseOptions {
               + " Name a product for records that name no package. Repeatable.")
   private List<Source> advisories = new ArrayList<>();
 
-  /** Reads the value of {@code --advisories}. */
+  /** Parses a value of {@code --advisories}, which is {@code PATH} or {@code PRODUCT=PATH}. */
   static final class AdvisorySource implements ITypeConverter<Source> {
     @Override
     public Source convert(String typed) {
@@ -70,7 +72,10 @@ final class ReleaseOptions {
     return catalog;
   }
 
-  /** The versions for a command that keeps running; empty without a list. */
+  /**
+   * Returns the version lists as a value that is reloaded when a file changes. The value is empty
+   * if no list was given.
+   */
   Reloaded<Optional<ReleasedVersions>> versions(Supplier<Products> products, MeterRegistry metrics)
       throws IOException {
     return new Reloaded<>(
@@ -89,7 +94,7 @@ final class ReleaseOptions {
         });
   }
 
-  /** The advisories for a command that keeps running. */
+  /** Returns the advisories as a value that is reloaded when a file changes. */
   Reloaded<Advisories> advisories(Supplier<Products> products, MeterRegistry metrics)
       throws IOException {
     return new Reloaded<>(

@@ -13,16 +13,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the files of one option say, or what they said when they could last be read. */
+/**
+ * A value that is read from the files of one option, and read again when they change. If reading
+ * fails, the last good value stays.
+ */
 final class Reloaded<T> {
   private static final Logger LOG = LoggerFactory.getLogger(Reloaded.class);
 
-  /** Reads the files. */
+  /** Computes the value from its files. */
   interface Reader<T> {
     /**
-     * Throws if one is broken.
+     * Reads the files, and throws if any is broken.
      *
-     * @param before null at the start
+     * @param before the previous value, or null for the first read
      */
     T read(@Nullable T before, Consumer<String> warnings) throws IOException;
   }
@@ -33,7 +36,10 @@ final class Reloaded<T> {
   private final AtomicInteger failed = new AtomicInteger();
   private T value;
 
-  /** Reads them for the first time, when there is no good state to keep. */
+  /**
+   * Reads the files for the first time. A failure is thrown here, because there is no earlier value
+   * to fall back on.
+   */
   Reloaded(String option, List<Path> paths, MeterRegistry metrics, Reader<T> reader)
       throws IOException {
     this.option = option;
@@ -48,9 +54,9 @@ final class Reloaded<T> {
   }
 
   /**
-   * Reads the files if they have changed, and says whether there is a new value.
+   * Reads the files again if they have changed, and returns whether there is a new value.
    *
-   * @param isOutdated whether anything else that the value is made from has changed
+   * @param isOutdated true to force a read, because another input of the value has changed
    */
   boolean refresh(boolean isOutdated) {
     var hasChanged = files.hasChanged();

@@ -15,7 +15,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Receives messages, stores them and serves the page, all on one machine. */
+/**
+ * The command {@code run}, which receives messages, stores them and serves the page in one process.
+ */
 @Command(name = "run", description = "Receives messages, stores them, and serves the page.")
 final class RunCommand implements Callable<Integer> {
 

@@ -31,14 +31,17 @@ final class SearchOptions {
       description = "OpenSearch's CA certificates, in PEM format, if Java does not trust them.")
   private @Nullable Path authorities;
 
-  /** The cluster that is named {@code opensearch:https://HOST:PORT}. */
+  /** Returns a client for the cluster that is given as {@code opensearch:https://HOST:PORT}. */
   Cluster cluster(String name) throws IOException, NoSuchAlgorithmException {
     var trusted = authorities == null ? SSLContext.getDefault() : Authorities.in(authorities);
     var url = url(name);
     return new Cluster(url, credentials(url), trusted);
   }
 
-  /** Refuses a URL that contains a user, since it is printed and visible in the process list. */
+  /**
+   * Parses {@code opensearch:URL}. It rejects a URL with credentials, because the URL is logged and
+   * is visible in the process list.
+   */
   static URI url(String name) {
     if (!name.matches("opensearch:https?://[^/@]+/?")) {
       throw new IllegalArgumentException("the OpenSearch URL must be opensearch:https://HOST:PORT");

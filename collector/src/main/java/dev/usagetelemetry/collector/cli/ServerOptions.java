@@ -37,7 +37,10 @@ final class ServerOptions {
           "A PKCS#12 file with the certificate. Set its password in COLLECTOR_KEYSTORE_PASSWORD.")
   private @Nullable Path keyStore;
 
-  /** Reads the secrets too, so call it before anything takes time or changes a file. */
+  /**
+   * Returns the server's settings. This also validates the password and the tokens, so call it
+   * before any slow work or any change to a file.
+   */
   Listening listening(int port, int perAddress, boolean isOwnFleet) {
     var access = Access.of(System.getenv(), isOwnFleet);
     var listening = new Listening(bind, port, perAddress, Networks.of(proxies), keyStore, access);
@@ -49,9 +52,9 @@ final class ServerOptions {
   }
 
   /**
-   * Says where it listens.
+   * Prints the URL on which the collector listens.
    *
-   * @param port that it has got
+   * @param port the port that was actually bound
    */
   void printAddress(int port, int products) {
     System.out.printf("Listening on %s, for %d products%n", url(port), products);

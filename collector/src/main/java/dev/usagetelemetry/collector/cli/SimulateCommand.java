@@ -9,7 +9,10 @@ import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Simulates the load of a restarted fleet, without a network. */
+/**
+ * The command {@code simulate}, which computes the load after a whole fleet has restarted, without
+ * using the network.
+ */
 @Command(
     name = "simulate",
     description = "Shows how 'spread' evens out the load after a whole fleet has restarted.")

@@ -26,11 +26,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Stores the messages of many intakes. */
+/**
+ * The command {@code store}, which reads the messages of all intakes from Kafka into a data folder
+ * or OpenSearch.
+ */
 @Command(name = "store", description = "Reads messages from a Kafka topic and stores them.")
 final class StoreCommand implements Callable<Integer> {
 
-  /** One of the two. */
+  /** Where the messages are stored: either a data folder or OpenSearch. */
   private static final class Place {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = StorageHelp.FOLDER)
@@ -112,7 +115,10 @@ final class StoreCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** An option without an effect, such as --own-fleet without a page, would mislead. */
+  /**
+   * Rejects options that would have no effect and so would mislead, such as {@code --own-fleet}
+   * when no page is served.
+   */
   private void requireNoUnusedOption() {
     refuseUnless(port != null, "--port", "server");
     refuseUnless(port != null && place.folder != null, "--port and --data", "choice");

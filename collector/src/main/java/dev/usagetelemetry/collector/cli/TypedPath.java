@@ -10,8 +10,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A file or folder as people type it: with quotes that a shell has passed on, or with {@code ~},
- * which no shell replaces in {@code --data=~/messages}.
+ * Converts a path as users type it: with quotes that a shell has passed on, or with a leading
+ * {@code ~}, which no shell expands in {@code --data=~/messages}.
  */
 final class TypedPath implements ITypeConverter<Path> {
 
@@ -35,15 +35,17 @@ final class TypedPath implements ITypeConverter<Path> {
     }
   }
 
-  /** An argument without the spaces and quotes around it. */
+  /** Returns an argument without the spaces and quotes around it. */
   static String unquoted(String typed) {
     return typed.strip().replaceFirst("^(['\"])(.*)\\1$", "$2");
   }
 
   /**
-   * Opens the folder of a collector to read it. An empty page would hide a mistyped name.
+   * Opens a collector's data folder for reading. It checks the path first, because a mistyped path
+   * would otherwise just give an empty page.
    *
-   * @throws IllegalArgumentException if it is no such folder
+   * @throws IllegalArgumentException if the path is missing, is a file, or is one product's
+   * subfolder
    */
   static DataFolder messages(Path folder) throws IOException {
     if (!Files.exists(folder)) {

@@ -1,4 +1,4 @@
-/** The command line of the jar. */
+/** The collector's command line: its commands and their options. */
 @NullMarked
 package dev.usagetelemetry.collector.cli;
 

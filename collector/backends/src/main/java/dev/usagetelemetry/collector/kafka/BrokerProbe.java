@@ -11,7 +11,10 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps asking Kafka whether the topic can be written. A producer fails only when it sends. */
+/**
+ * Polls Kafka in the background to find out whether the topic is writable, for the health check. A
+ * producer would notice a failure only when it sends.
+ */
 final class BrokerProbe implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(BrokerProbe.class);
@@ -36,7 +39,9 @@ final class BrokerProbe implements AutoCloseable {
     return probe;
   }
 
-  /** False until Kafka has answered. */
+  /**
+   * Returns whether the last poll found the topic writable. It is false until Kafka first responds.
+   */
   boolean isUp() {
     return isUp;
   }
@@ -65,7 +70,8 @@ final class BrokerProbe implements AutoCloseable {
               .anyMatch(partition -> partition.leader() == null || partition.leader().isEmpty());
       return isLeaderless ? Optional.of("a partition has no leader") : Optional.empty();
     } catch (ExecutionException failure) {
-      // Kafka may create the topic for the first message, which an unhealthy intake never gets.
+      // A missing topic counts as healthy: Kafka may create it for the first message, and an intake
+      // that reports itself unhealthy would never get that message.
       return failure.getCause() instanceof UnknownTopicOrPartitionException
           ? Optional.empty()
           : Optional.of(TopicCheck.firstLine(failure));

@@ -34,10 +34,10 @@ public final class ClientSettings {
   }
 
   /**
-   * Reads the file.
+   * Reads the properties file for Kafka's clients.
    *
-   * @param file null for a cluster that needs none
-   * @param plugins has the classes that the file names
+   * @param file null if the cluster needs no further properties
+   * @param plugins the loader for classes that the file names, such as a login module
    */
   public static ClientSettings of(Topic topic, @Nullable Path file, ClassLoader plugins)
       throws IOException {
@@ -51,14 +51,17 @@ public final class ClientSettings {
     return new ClientSettings(topic, ofFile, plugins);
   }
 
-  /** The same with another consumer group. */
+  /** Returns a copy of these settings with another consumer group. */
   public ClientSettings inGroup(String group) {
     var all = new HashMap<>(ofFile);
     all.put("group.id", group);
     return new ClientSettings(topic, all, plugins);
   }
 
-  /** Kafka asks only hosts that are allowed twice. Here, nobody but the operator can name one. */
+  /**
+   * Adds the OAuth token URL to Kafka's allowlist, a system property without which the client
+   * refuses to call that URL. That is safe, because only the operator can set the URL.
+   */
   private static void allowTokenUrl(@Nullable String url) {
     if (url != null && System.getProperty(ALLOWED_URLS) == null) {
       System.setProperty(ALLOWED_URLS, url);
@@ -69,20 +72,21 @@ public final class ClientSettings {
     return topic;
   }
 
-  /** Creates a client. */
+  /** Creates a Kafka client from its properties. */
   interface Maker<T> {
     T with(Map<String, Object> settings);
   }
 
   /**
-   * Creates a client with these settings.
+   * Creates a Kafka client from the properties file and the given properties.
    *
-   * @param usual what the file may change
-   * @param required what it may not
-   * @throws IllegalArgumentException if Kafka refuses a setting; says which
+   * @param usual defaults that the file may override
+   * @param required properties that override the file
+   * @throws IllegalArgumentException with Kafka's reason, if Kafka rejects a property
    */
   <T> T client(Map<String, Object> usual, Map<String, Object> required, Maker<T> maker) {
-    // Kafka and JAAS look there, and the threads of the client inherit it.
+    // Kafka and JAAS load plugin classes through the context class loader, and the client's threads
+    // inherit that loader.
     var usualLoader = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(plugins);
     try {

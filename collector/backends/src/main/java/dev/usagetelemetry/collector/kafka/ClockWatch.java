@@ -5,19 +5,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the clock was set back. Kafka's clients time their polls, heartbeats and
- * reconnections by that clock, and would wait until it has caught up. So their owner replaces them.
+ * Detects that the system clock was set back, so that Kafka's clients can be replaced. They time
+ * their polls, heartbeats and reconnections by that clock, and would stall until it has caught up.
  */
 final class ClockWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
-  /** A client gets over a smaller step by itself. */
+  /**
+   * The smallest backward step of the clock that is reported. Kafka's clients recover from a
+   * smaller step by themselves.
+   */
   private static final long NOTICEABLE_MILLIS = 5_000;
 
   private final Thread thread;
 
-  /** Begins to watch, on a thread that ends with the process. */
+  /**
+   * Starts a daemon thread that calls {@code whenSetBack} each time the system clock is set back.
+   */
   ClockWatch(Runnable whenSetBack) {
     var first = lead();
     thread = new Thread(() -> watch(first, whenSetBack), "clock-watch");
@@ -48,7 +53,10 @@ final class ClockWatch implements AutoCloseable {
     }
   }
 
-  /** How far the clock is ahead of one that cannot jump, in milliseconds. */
+  /**
+   * Returns the system clock minus the monotonic clock, in milliseconds. A drop in this difference
+   * means that the system clock was set back.
+   */
   private static long lead() {
     return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }

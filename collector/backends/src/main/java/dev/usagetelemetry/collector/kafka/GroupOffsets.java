@@ -24,18 +24,22 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Where a reader begins, and what it tells its consumer group. A folder's own position counts
- * before the group's offsets, unless the group is behind it. With those offsets, Kafka keeps a note
- * of the folder's deletions, which so outlive the folder's disk (contributing/decisions/0040).
+ * Decides at which offsets a store starts to read the topic, and commits its progress to the
+ * consumer group. A data folder's own offsets take precedence over the group's, unless the group is
+ * behind them. The commit's metadata carries a note of the folder's deletions, so that they survive
+ * the loss of its disk (contributing/decisions/0040).
  */
 final class GroupOffsets {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
 
-  /** The first line of a note. Stores up to 1.1.0 wrote none. */
+  /** The first line of the note in a commit's metadata. Stores up to 1.1.0 wrote no note. */
   private static final String FORMAT = "usage-telemetry 1";
 
-  /** In characters: a broker's default for offset.metadata.max.bytes. */
+  /**
+   * The size limit for a commit's metadata, which is a broker's default for {@code
+   * offset.metadata.max.bytes}.
+   */
   private static final int LONGEST_NOTE = 4_096;
 
   private final Consumer<?, ?> consumer;
@@ -43,7 +47,7 @@ final class GroupOffsets {
   private final Duration patience;
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
 
-  /** The group's offsets as of the last seek or commit that succeeded. */
+  /** The consumer group's offsets as of this reader's last successful seek or commit. */
   private final Map<TopicPartition, Long> expected = new HashMap<>();
 
   private final Set<String> told = new HashSet<>();
@@ -55,7 +59,7 @@ final class GroupOffsets {
     this.patience = patience;
   }
 
-  /** Moves the consumer to the first message that the store lacks, in each of its partitions. */
+  /** Moves the consumer to the first message that the store lacks, in each assigned partition. */
   void seek(String topicId) throws NotStored, IOException {
     var partitions = consumer.assignment();
     committed = new HashMap<>(consumer.committed(partitions, patience));
@@ -109,8 +113,9 @@ final class GroupOffsets {
   }
 
   /**
-   * Returns the group's offsets, without those that are still where this reader has left them. A
-   * folder is always a moment ahead of those, and must not go back for each failed attempt.
+   * Returns the consumer group's offsets that differ from where this reader left them. Unchanged
+   * offsets are excluded because a data folder is always slightly ahead of them, and must not
+   * rewind after each failed attempt.
    */
   private Map<TopicPartition, Long> unexpected() {
     var offsets = new HashMap<TopicPartition, Long>();
@@ -131,11 +136,15 @@ final class GroupOffsets {
     return new TopicPosition(next);
   }
 
-  /** Empty if the group's offsets count. */
+  /**
+   * Returns the store's own offsets, or empty if reading should start at the consumer group's
+   * offsets.
+   */
   private Optional<TopicPosition> ownPosition(String topicId) throws NotStored, IOException {
     var own = store.position();
     if (own.isEmpty() && store.hasOwnPosition() && noteOfGroup().isPresent()) {
-      // A folder with a position has written these offsets, so this one is an older backup.
+      // The group's note was written by a folder that had its own offsets. This folder has none, so
+      // it is an older backup, and must read the topic from the start.
       return Optional.of(TopicPosition.NONE);
     } else if (own.filter(position -> position.isOnlyOfOtherTopicsThan(topicId)).isPresent()) {
       tell(
@@ -152,14 +161,17 @@ final class GroupOffsets {
         .findAny();
   }
 
-  /** Each attempt after a failure finds the same again. */
+  /** Logs a line only once, because each retry after a failure would repeat it. */
   private void tell(Level level, String line) {
     if (told.add(line)) {
       LOG.atLevel(level).log(line);
     }
   }
 
-  /** Commits how far the consumer has read, unless the group knows. All of that must be stored. */
+  /**
+   * Commits the consumer's offsets if they or the note of deletions have changed. Call this only
+   * when all messages read so far are stored.
+   */
   void commit() throws IOException {
     var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
     for (var partition : consumer.assignment()) {

@@ -8,13 +8,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Loads the classes that a client's properties name, such as the login module of a cloud. */
+/**
+ * Loads the classes that Kafka's client properties name, such as a cloud provider's login module.
+ */
 public final class Plugins {
 
   private Plugins() {}
 
   /**
-   * A loader for more jars.
+   * Returns a class loader that adds the given jars to the collector's classes.
    *
    * @param paths jars, or folders of jars
    */

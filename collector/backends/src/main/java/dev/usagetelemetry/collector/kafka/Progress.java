@@ -6,12 +6,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether a store is storing, how far it is behind, and why. Another thread may ask. */
+/**
+ * Tracks whether the command {@code store} is storing messages from Kafka, how far it is behind,
+ * and why it is waiting. The health check and the metrics read it from other threads.
+ */
 public final class Progress {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
 
-  /** A shorter wait, as for a reader of a day's file, is not worth a line. */
+  /**
+   * How long a store must wait before that is logged. Shorter waits are normal, as when another
+   * process reads a day's file.
+   */
   private static final long NOTICEABLE = Duration.ofSeconds(5).toNanos();
 
   private volatile boolean isReady;
@@ -22,22 +28,28 @@ public final class Progress {
 
   Progress() {}
 
-  /** False until it has reached the topic, and after a failure until it has got on again. */
+  /**
+   * Returns whether the store is working. It is false until the store has reached the topic, and
+   * after a failure until it makes progress again.
+   */
   public boolean isReady() {
     return isReady;
   }
 
-  /** The age of the latest moment up to which all messages are known to be stored. */
+  /**
+   * Returns the seconds since the last moment up to which all messages of the topic are known to be
+   * stored.
+   */
   public double secondsBehind() {
     return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - completeAt);
   }
 
-  /** All messages up to this {@link System#nanoTime} are stored. */
+  /** Records that all messages that the topic had at this {@link System#nanoTime} are stored. */
   void complete(long at) {
     completeAt = at;
   }
 
-  /** Whether a message was stored since the start. */
+  /** Returns whether any message was stored since this process started. */
   boolean hasStored() {
     return hasStored;
   }
@@ -56,7 +68,10 @@ public final class Progress {
     isReady = true;
   }
 
-  /** Logs each cause once. */
+  /**
+   * Marks the store as not ready. Once the wait has lasted some seconds, logs the cause, but not
+   * the same cause twice in a row.
+   */
   void waitFor(String cause) {
     isReady = false;
     if (waitsSince == null) {

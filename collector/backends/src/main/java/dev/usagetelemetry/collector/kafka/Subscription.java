@@ -36,23 +36,28 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
-/** One consumer of a topic, which finds the place of a store and fills that store step by step. */
+/**
+ * A Kafka consumer that seeks to the offsets where a store left off, and then fills that store one
+ * poll at a time.
+ */
 final class Subscription implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
-  /** For each answer of Kafka. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Between two looks at the end of the topic. */
+  /** How often the consumer commits and fetches the topic's end offsets. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** A write costs about as much for one message as for hundreds, so a trickle may gather. */
+  /**
+   * The pause after a small batch, which lets more messages accumulate. A write costs about as much
+   * for one message as for hundreds.
+   */
   private static final Duration GATHERING = Duration.ofMillis(250);
 
   private static final int FEW = 50;
 
-  /** The end of each partition, at a {@link System#nanoTime}. */
+  /** The end offset of each partition, as it was at the {@link System#nanoTime} {@code at}. */
   private record Goal(Map<TopicPartition, Long> ends, long at) {}
 
   private final Topic topic;
@@ -63,17 +68,26 @@ final class Subscription implements AutoCloseable {
   private final GroupOffsets offsets;
   private final Progress progress;
 
-  /** Of the topic in which the consumer has the right place; null if it has to seek first. */
+  /**
+   * The id of the topic in which the consumer is correctly positioned, or null if it must seek
+   * first.
+   */
   private @Nullable String topicId;
 
   private @Nullable Goal goal;
   private long lookedAt = System.nanoTime();
   private boolean hasJoined;
 
-  /** Whether the consumer is ahead of the store. */
+  /**
+   * Whether messages were polled but are not stored yet, in which case their offsets must not be
+   * committed.
+   */
   private boolean isStoring;
 
-  /** Each kind of store has its own consumer group, unless the settings name one. */
+  /**
+   * Subscribes to the topic. Data folders and OpenSearch have different default consumer groups,
+   * which the settings may override.
+   */
   Subscription(
       ClientSettings settings, TopicStore store, Progress progress, MeterRegistry metrics) {
     this.progress = progress;
@@ -86,11 +100,11 @@ final class Subscription implements AutoCloseable {
                 ConsumerConfig.GROUP_ID_CONFIG,
                 store.hasOwnPosition() ? "usage-telemetry-store" : "usage-telemetry-opensearch"),
             Map.of(
-                // A mistyped topic would be created, and the store would look healthy and stay
-                // empty.
+                // Otherwise a mistyped topic would be created, and the store would look healthy but
+                // stay empty.
                 ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                 false,
-                // Kafka's own reset would skip messages without a word.
+                // Kafka's automatic offset reset would skip messages silently.
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "none",
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
@@ -101,7 +115,7 @@ final class Subscription implements AutoCloseable {
     consumer.subscribe(List.of(topic.name()), new Rebalances());
   }
 
-  /** Holds the consumer back until {@link #seek} has found its place. */
+  /** Pauses the consumer after a rebalance, until {@link #seek} has positioned it again. */
   private final class Rebalances implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> added) {
@@ -115,14 +129,14 @@ final class Subscription implements AutoCloseable {
     }
   }
 
-  /** Lets a {@link #read} on another thread end with a {@link KafkaException}. */
+  /** Makes a {@link #read} that is running on another thread end with a {@link KafkaException}. */
   void wakeUp() {
     consumer.wakeup();
   }
 
   /**
-   * Takes one step. After a failure, call {@link #losePlace}, since messages may have been read but
-   * not stored.
+   * Polls once and stores the messages, or seeks if the consumer is not positioned. After a
+   * failure, call {@link #losePlace}, because messages may have been read but not stored.
    */
   void read() throws NotStored, IOException, InterruptedException {
     var records = consumer.poll(topicId == null ? Duration.ofMillis(100) : POLL_TIMEOUT);
@@ -146,11 +160,14 @@ final class Subscription implements AutoCloseable {
     }
   }
 
-  /** Holds the consumer until the next step has found the place of the store again. */
+  /**
+   * Pauses the consumer and discards its position, so that the next {@link #read} seeks to the
+   * store's offsets again.
+   */
   void losePlace() {
     topicId = null;
     consumer.pause(consumer.assignment());
-    // Without any position, a poll would fail.
+    // Set a dummy position, because a poll fails for a partition that has none.
     consumer.assignment().forEach(partition -> consumer.seek(partition, 0));
   }
 
@@ -162,7 +179,8 @@ final class Subscription implements AutoCloseable {
       return;
     }
     var own = consumer.assignment();
-    // A folder with half of the messages would give a page that looks right.
+    // A data folder must get all partitions: with only some of the messages, its page would be
+    // wrong but look right.
     if (store.hasOwnPosition() && own.size() < described.partitions().size()) {
       progress.waitFor(
           "this folder would get only %d of %d partitions. If another store is in the group %s, give each store its own --group"
@@ -181,7 +199,8 @@ final class Subscription implements AutoCloseable {
     var options = new DescribeTopicsOptions().timeoutMs((int) PATIENCE.toMillis());
     try {
       var described = admin.describeTopics(List.of(topic.name()), options).allTopicNames();
-      // The client's own limit does not pass if the clock is set back.
+      // Add a timeout of our own, because the client's timeout does not expire if the system clock
+      // is set back.
       return requireNonNull(
           described.get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS).get(topic.name()));
     } catch (TimeoutException stalled) {
@@ -218,7 +237,10 @@ final class Subscription implements AutoCloseable {
         .forEach(product -> metrics.counter("telemetry.messages", "product", product).increment());
   }
 
-  /** A poll tells neither that Kafka is away nor how much is left, so this asks. */
+  /**
+   * Checks that the topic was not recreated, commits the offsets, and fetches the end offsets to
+   * measure the lag. A poll alone reveals neither that Kafka is down nor how much is left to read.
+   */
   private void look() throws IOException, InterruptedException {
     if (!describe().topicId().toString().equals(topicId)) {
       losePlace();
@@ -233,7 +255,10 @@ final class Subscription implements AutoCloseable {
     }
   }
 
-  /** Tells the progress if it is. */
+  /**
+   * Returns whether every partition has been read up to its end offset in {@code goal}. If so,
+   * reports the store as caught up to the time of that goal.
+   */
   private boolean isReached(Goal some) {
     var isReached =
         some.ends().entrySet().stream()
@@ -244,7 +269,10 @@ final class Subscription implements AutoCloseable {
     return isReached;
   }
 
-  /** Commits first, so that the next store repeats nothing, even one of an earlier release. */
+  /**
+   * Commits the offsets and closes the clients. The commit keeps the next store from reading
+   * messages again, even a store of an earlier release.
+   */
   @Override
   public void close() throws IOException {
     try {
@@ -252,13 +280,13 @@ final class Subscription implements AutoCloseable {
         offsets.commit();
       }
     } catch (KafkaException away) {
-      // What is read again counts once.
+      // A failed commit is harmless, because a message that is read again counts once.
     } finally {
       admin.close(Duration.ZERO);
       try {
         consumer.close(CloseOptions.timeout(PATIENCE));
       } catch (KafkaException away) {
-        // The group drops a silent member.
+        // If the consumer cannot leave its group, Kafka removes it after the session timeout.
       }
     }
   }

@@ -3,16 +3,16 @@ package dev.usagetelemetry.collector.kafka;
 import java.util.regex.Pattern;
 
 /**
- * A topic as the command line names it: {@code kafka:HOST:PORT,HOST:PORT/TOPIC}.
+ * A Kafka topic as the command line names it: {@code kafka:HOST:PORT,HOST:PORT/TOPIC}.
  *
- * @param brokers some of the cluster, which name the others
+ * @param brokers the comma-separated bootstrap servers
  */
 public record Topic(String brokers, String name) {
 
   private static final Pattern WRITTEN =
       Pattern.compile("kafka:([^/,]+:\\d+(?:,[^/,]+:\\d+)*)/([A-Za-z0-9._-]{1,249})");
 
-  /** Reads it. */
+  /** Parses {@code kafka:HOST:PORT,HOST:PORT/TOPIC}. */
   public static Topic of(String text) {
     var written = WRITTEN.matcher(text);
     if (!written.matches()) {

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what a topic does not promise: that a message with a 204 has two copies, that it waits for
- * some days if the store is down, and that its time is not kept.
+ * Checks the Kafka topic's configuration at startup, and warns if it does not guarantee that an
+ * acknowledged message has two replicas, is retained for some days while the store is down, and is
+ * kept without its time of day.
  */
 public final class TopicCheck {
 
@@ -27,12 +28,15 @@ public final class TopicCheck {
   private static final long PATIENCE_SECONDS = 30;
   private static final int COPIES = 2;
 
-  /** Kafka counts from the midnight before a message, so the last day may be missing. */
+  /**
+   * The shortest acceptable retention. A message's timestamp is the previous midnight, so Kafka may
+   * remove it up to a day early.
+   */
   private static final Duration SHORTEST = Duration.ofDays(2);
 
   private TopicCheck() {}
 
-  /** Asks Kafka on a thread of its own, since it may be down. */
+  /** Runs the check on a background thread, so that the start is not delayed if Kafka is down. */
   public static void start(ClientSettings settings) {
     var thread = new Thread(() -> check(settings), "topic-check");
     thread.setDaemon(true);
@@ -72,7 +76,10 @@ public final class TopicCheck {
         .orElse(0);
   }
 
-  /** What the topic does not promise, one sentence each. */
+  /**
+   * Returns a warning for each setting of the topic that risks losing messages or keeping their
+   * time of day.
+   */
   static List<String> faults(int replicas, Map<String, String> configuration) {
     var faults = new ArrayList<String>();
     var inSync = number(configuration, "min.insync.replicas", COPIES);

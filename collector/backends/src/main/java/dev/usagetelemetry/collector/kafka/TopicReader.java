@@ -16,8 +16,9 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Reads messages from a Kafka topic and stores each under the day on which it arrived. While Kafka
- * or the store is away, it waits. A message that is read twice after a failure counts once.
+ * Reads messages from a Kafka topic and stores each under the day on which it arrived. It waits and
+ * retries while Kafka or the store is unavailable. A message that is read twice after a failure
+ * counts once.
  */
 public final class TopicReader {
 
@@ -31,7 +32,6 @@ public final class TopicReader {
   private final AtomicBoolean needsNewClients = new AtomicBoolean();
   private volatile Subscription subscription;
 
-  /** Reads nothing yet. */
   public TopicReader(ClientSettings settings, TopicStore store, MeterRegistry metrics) {
     this.settings = settings;
     this.store = store;
@@ -45,10 +45,10 @@ public final class TopicReader {
   }
 
   /**
-   * Reads until {@link #stop}, and closes the store.
+   * Reads the topic until {@link #stop} is called, and then closes the store.
    *
-   * @throws IOException if Kafka or the store refuses it before anything was stored, as for a wrong
-   *     password
+   * @throws IOException if Kafka or the store refuses access before any message was stored, as with
+   * a wrong password
    */
   public void run() throws IOException, InterruptedException {
     var clockWatch =
@@ -77,12 +77,15 @@ public final class TopicReader {
     }
   }
 
-  /** Lets {@link #run} return. */
+  /** Asks {@link #run} to return. */
   public void stop() {
     stopped.countDown();
   }
 
-  /** Returns why it has to wait, if it has to. */
+  /**
+   * Polls and stores once. Returns the reason if that failed in a way that calls for a pause and a
+   * retry.
+   */
   private Optional<String> attempt() throws IOException, InterruptedException {
     try {
       subscription.read();
@@ -91,7 +94,8 @@ public final class TopicReader {
       return Optional.of(String.valueOf(later.getMessage()));
     } catch (IOException | AuthenticationException | AuthorizationException refused) {
       var line = TopicCheck.firstLine(refused);
-      // Once it has worked, the settings are right, and the refusal may pass.
+      // A refusal is fatal only before the first stored message. After that, the settings are known
+      // to be right, so the refusal may be temporary.
       if (!progress.hasStored()) {
         throw new IOException(line, refused);
       }

@@ -22,17 +22,21 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes messages to a Kafka topic. A message is stored when all in-sync replicas have it. Its
- * timestamp is the start of its day, so that Kafka does not keep the time at which a node reported.
+ * Writes messages to a Kafka topic. A message counts as stored when all in-sync replicas have it.
+ * Its timestamp is the start of its day, so that Kafka does not keep the time at which a node
+ * reported.
  */
 public final class TopicWriter implements Destination, AutoCloseable {
 
   static final String PRODUCT = "product";
 
-  /** An agent gives up after ten seconds. */
+  /**
+   * The timeout for delivering a message to Kafka. It is below the ten seconds after which an agent
+   * gives up.
+   */
   private static final int PATIENCE_MILLIS = 8_000;
 
-  /** How long Kafka counts as down after a failure. */
+  /** How long after a failed send further messages are refused without trying Kafka. */
   private static final int REST_SECONDS = 3;
 
   private final Topic topic;
@@ -41,7 +45,7 @@ public final class TopicWriter implements Destination, AutoCloseable {
   private volatile KafkaProducer<String, String> producer;
   private volatile BrokerProbe probe;
 
-  /** By {@link System#nanoTime}, since the clock may jump. */
+  /** The {@link System#nanoTime} of the last failed send, or null if the last send succeeded. */
   private volatile @Nullable Long failed;
 
   public TopicWriter(ClientSettings settings, Clock clock) {
@@ -76,7 +80,10 @@ public final class TopicWriter implements Destination, AutoCloseable {
         all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
   }
 
-  /** All messages of a node go to one partition, so that they stay in order. */
+  /**
+   * Sends a message to Kafka, keyed by its node, so that a node's messages stay in order in one
+   * partition.
+   */
   @Override
   public CompletionStage<@Nullable Void> store(StoredMessage message) throws NotStored {
     if (hasJustFailed()) {
@@ -115,7 +122,7 @@ public final class TopicWriter implements Destination, AutoCloseable {
     return last != null && System.nanoTime() - last < TimeUnit.SECONDS.toNanos(REST_SECONDS);
   }
 
-  /** Sends the accepted messages first. */
+  /** Sends the pending messages, and closes the clients. */
   @Override
   public void close() {
     clockWatch.close();

@@ -1,4 +1,7 @@
-/** Passes messages from many intakes to one store, through Kafka. */
+/**
+ * Passes messages through a Kafka topic, from the processes that receive them to the processes that
+ * store them.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.kafka;
 

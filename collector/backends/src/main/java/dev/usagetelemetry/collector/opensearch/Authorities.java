@@ -9,12 +9,12 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The certificate authorities that the collector trusts. */
+/** Loads the certificate authorities that the collector trusts for its connection to OpenSearch. */
 public final class Authorities {
 
   private Authorities() {}
 
-  /** Trusts only the authorities in a file, each in PEM. */
+  /** Returns a TLS context that trusts only the CA certificates in a PEM file. */
   public static SSLContext in(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
       var authorities = KeyStore.getInstance("PKCS12");

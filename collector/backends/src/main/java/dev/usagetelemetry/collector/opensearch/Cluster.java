@@ -19,14 +19,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** An OpenSearch cluster, reached over HTTP. */
+/** A minimal HTTP client for an OpenSearch cluster. */
 public final class Cluster {
 
   private static final Duration TO_CONNECT = Duration.ofSeconds(10);
   private static final Duration TO_ANSWER = Duration.ofSeconds(60);
   private static final int TOO_MANY = 429;
 
-  /** Comes with status 400, though it passes once somebody deletes an index. */
+  /**
+   * The text of OpenSearch's error for too many shards. It comes with status 400, but is worth a
+   * retry, because it ends when somebody deletes an index.
+   */
   private static final String NO_ROOM = "maximum shards open";
 
   /** An error that a retry does not fix, such as a wrong password or a missing permission. */
@@ -41,11 +44,11 @@ public final class Cluster {
   private final HttpClient client;
 
   /**
-   * Connects with the first request.
+   * Creates the client, which connects only with its first request.
    *
-   * @param url of one of its nodes, or of a load balancer
-   * @param credentials {@code USER:PASSWORD}, null if it needs none
-   * @param trusted the authorities that may have signed its certificate
+   * @param url the URL of a node of the cluster, or of a load balancer
+   * @param credentials {@code USER:PASSWORD}, or null if none are needed
+   * @param trusted the TLS context with the trusted certificate authorities
    */
   public Cluster(URI url, @Nullable String credentials, SSLContext trusted) {
     this.url = url;
@@ -57,10 +60,10 @@ public final class Cluster {
   }
 
   /**
-   * Posts JSON.
+   * Posts JSON, and returns the parsed response.
    *
-   * @param list a JSON pointer to a list that every answer has, unlike the page of a proxy
-   * @return the answer
+   * @param list a JSON pointer to an array that the response must have, which shows that it is from
+   * OpenSearch and not a proxy's own page
    * @throws Refusal if a retry would not help
    */
   JsonNode post(String path, String json, String list) throws IOException, InterruptedException {
@@ -81,7 +84,10 @@ public final class Cluster {
     return answer;
   }
 
-  /** Java's client gives no text for a refused connection or an unknown host. */
+  /**
+   * Sends a request, and adds a readable reason to a failure, because Java's HTTP client gives no
+   * message for a refused connection or an unknown host.
+   */
   private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
     try {
       return client.send(request, BodyHandlers.ofByteArray());
@@ -99,7 +105,10 @@ public final class Cluster {
     }
   }
 
-  /** Reports only the type of an error: its reason quotes messages and names the user. */
+  /**
+   * Throws if the status is an error: a {@link Refusal} if a retry would not help. The exception
+   * has only the error's type, because OpenSearch's reason quotes messages and names the user.
+   */
   static void requireSuccess(int status, JsonNode error) throws IOException {
     if (error.path("reason").asString("").contains(NO_ROOM)) {
       throw new IOException(

@@ -15,14 +15,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Reads the messages in OpenSearch, day by day, and those of a node in the order of their arrival.
- */
+/** Reads all messages from OpenSearch day by day, with each node's messages in order of arrival. */
 public final class DocumentReader {
 
   private static final int AT_A_TIME = 5_000;
 
-  /** By default, OpenSearch leaves out the documents of a failed shard and answers 200. */
+  /**
+   * Makes a search fail if a shard fails. By default, OpenSearch would omit that shard's documents
+   * and return 200.
+   */
   private static final String WHOLE = "?allow_partial_search_results=false";
 
   private static final String HITS = "/hits/hits";
@@ -34,8 +35,9 @@ public final class DocumentReader {
       """;
 
   /**
-   * A document never moves in this order, so the paging needs no snapshot. One that a release up to
-   * 1.1.0 wrote has no offset, and comes first.
+   * The query for the next page of a day's documents, sorted by node and Kafka offset. A document
+   * never moves in this order, so paging needs no snapshot. Documents written by releases up to
+   * 1.1.0 have no offset, and come first.
    */
   private static final String NEXT =
       """
@@ -49,7 +51,7 @@ public final class DocumentReader {
     this.cluster = cluster;
   }
 
-  /** Copies all messages. */
+  /** Copies all messages from OpenSearch into {@code to}, oldest day first. */
   public void copy(DayStore to) throws IOException, SQLException, NotStored, InterruptedException {
     for (var day : days().entrySet()) {
       to.begin(day.getKey());
@@ -59,7 +61,7 @@ public final class DocumentReader {
     }
   }
 
-  /** Products by the days on which they reported, in order. */
+  /** Returns the ids of the products that have messages on each day, oldest day first. */
   private Map<LocalDate, List<String>> days() throws IOException, InterruptedException {
     var days = new TreeMap<LocalDate, List<String>>();
     var found = cluster.post("/" + Indices.ALL + "/_search" + WHOLE, DAYS, HITS);

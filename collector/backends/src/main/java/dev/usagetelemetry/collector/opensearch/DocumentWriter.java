@@ -19,12 +19,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Writes an OpenSearch document for each message. It never replaces one, so a message that comes
- * again counts once, and does not undo what an administrator has removed from its document.
+ * Writes an OpenSearch document for each message. It never replaces a document, so a repeated
+ * message counts once, and does not restore data that an administrator has removed from its
+ * document.
  */
 public final class DocumentWriter implements DayStore, TopicStore {
 
-  /** The place of a message in its partition, which orders the messages of a node. */
+  /**
+   * The document's field for the message's offset in its Kafka partition, which orders a node's
+   * messages.
+   */
   static final String OFFSET = "offset";
 
   private static final String DOCUMENT =
@@ -35,15 +39,22 @@ public final class DocumentWriter implements DayStore, TopicStore {
 
   private static final int EXISTS = 409;
 
-  /** Has a message as pieces of text, if the index cannot take its fields. */
+  /**
+   * The document's field that holds the message as chunks of plain text, if its fields do not fit
+   * the index's mapping.
+   */
   static final String UNINDEXED = "unindexed";
 
   /**
-   * In an index from an earlier template, each piece is a keyword, which has at most 32,766 bytes.
+   * The length of a chunk of an unindexed message. In an index from an earlier template, each chunk
+   * is a keyword, which may have at most 32,766 bytes.
    */
   private static final int PIECE = 8_000;
 
-  /** An index has one type for each name, and a limited number of names. */
+  /**
+   * The error types for a message that does not fit an index, which allows one type for each field
+   * name and a limited number of fields.
+   */
   private static final Set<String> UNFIT =
       Set.of("mapper_parsing_exception", "illegal_argument_exception");
 
@@ -63,8 +74,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   }
 
   /**
-   * Sends one request, and another for what the index cannot take. OpenSearch answers when its log
-   * is on disk.
+   * Writes the messages with one bulk request, and writes those that do not fit the index as plain
+   * text with a second request. OpenSearch responds only when its log is on disk.
    */
   @Override
   public void store(List<TopicRecord> records) throws NotStored, IOException, InterruptedException {
@@ -78,12 +89,15 @@ public final class DocumentWriter implements DayStore, TopicStore {
     }
   }
 
-  /** Returns the messages that have failed with one of some errors. */
+  /**
+   * Writes the messages with one bulk request, and returns those that failed with a {@code
+   * tolerated} error type. A document that already exists counts as written.
+   */
   private List<TopicRecord> write(
       List<TopicRecord> messages, UnaryOperator<String> content, Set<String> tolerated)
       throws IOException, InterruptedException {
     if (messages.isEmpty()) {
-      return List.of(); // OpenSearch would refuse the request
+      return List.of(); // OpenSearch refuses an empty bulk request.
     }
     var documents = new StringBuilder();
     for (var record : messages) {
@@ -115,7 +129,10 @@ public final class DocumentWriter implements DayStore, TopicStore {
     return List.copyOf(failed);
   }
 
-  /** A digest, so that an emptied document tells nothing. */
+  /**
+   * Returns the document id, a digest of the day, the node and the content. So the id of a document
+   * that an administrator has emptied reveals nothing.
+   */
   private static UUID id(TopicRecord record) {
     var message = record.message();
     return UUID.nameUUIDFromBytes(
@@ -130,7 +147,10 @@ public final class DocumentWriter implements DayStore, TopicStore {
     return "\"" + UNINDEXED + "\":" + pieces;
   }
 
-  /** Does nothing: OpenSearch needs no packing, and its administrator removes old documents. */
+  /**
+   * Does nothing, because OpenSearch needs no packing of past days, and its administrator removes
+   * old documents.
+   */
   @Override
   public void begin(LocalDate day) {}
 

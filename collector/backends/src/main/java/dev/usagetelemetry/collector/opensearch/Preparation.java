@@ -9,13 +9,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Documents that an administrator puts into OpenSearch before the first message comes. */
+/**
+ * The JSON documents that an administrator installs in OpenSearch before the first message is
+ * stored.
+ */
 public enum Preparation {
-  /** How fields are indexed. */
+  /** The index template, which defines how fields are indexed. */
   TEMPLATE("template"),
-  /** Only the rights that a user needs to write documents. */
+  /**
+   * The role with the minimum permissions that the command {@code store} needs to write documents.
+   */
   STORE_ROLE("store-role"),
-  /** The rights that a user needs to read them. */
+  /** The role with the permissions that the command {@code publish} needs to read documents. */
   PUBLISH_ROLE("publish-role");
 
   private final String name;
@@ -24,7 +29,10 @@ public enum Preparation {
     this.name = name;
   }
 
-  /** As JSON. */
+  /**
+   * Returns this document as pretty-printed JSON. The index template depends on the products'
+   * fields.
+   */
   public String json(Products products) throws IOException {
     try (var in =
         requireNonNull(Preparation.class.getResourceAsStream("/opensearch/" + name + ".json"))) {
@@ -36,7 +44,10 @@ public enum Preparation {
     }
   }
 
-  /** Does not index maps: each of their names would become a field of the index. */
+  /**
+   * Adds rules to the index template that disable indexing of map fields, because each key of a map
+   * would become a field of the index.
+   */
   private static void leaveOutNames(JsonNode template, Products products) {
     var rules = (ArrayNode) template.at("/template/mappings/dynamic_templates");
     products.all().stream()
@@ -55,7 +66,7 @@ public enum Preparation {
             });
   }
 
-  /** As it is named on the command line. */
+  /** Returns the name that is used on the command line. */
   @Override
   public String toString() {
     return name;

@@ -1,4 +1,4 @@
-/** OpenSearch as a store: a document for each message. */
+/** Stores messages in OpenSearch, with one document for each message, and reads them back. */
 @NullMarked
 package dev.usagetelemetry.collector.opensearch;
 

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.collector.fleet;
 
-/** Random values that depend only on what they are for, so that days can be made in any order. */
+/**
+ * Stateless pseudo-random values that depend only on a seed and a key ({@code about}), so that the
+ * days of a synthetic fleet can be generated in any order.
+ */
 final class Chance {
 
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
@@ -8,7 +11,7 @@ final class Chance {
 
   private Chance() {}
 
-  /** 64 random bits. */
+  /** Returns 64 pseudo-random bits for a seed and a key, using the SplitMix64 mixing function. */
   static long bits(long seed, long about) {
     var mixed = seed + (about + 1) * GOLDEN;
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -16,17 +19,17 @@ final class Chance {
     return mixed ^ (mixed >>> 31);
   }
 
-  /** A number from 0 to 1. */
+  /** Returns a uniformly distributed number from 0 (inclusive) to 1 (exclusive). */
   static double of(long seed, long about) {
     return (bits(seed, about) >>> 11) * UNIT;
   }
 
-  /** A whole number from 0 to below the bound. */
+  /** Returns a uniformly distributed integer from 0 (inclusive) to {@code bound} (exclusive). */
   static int below(int bound, long seed, long about) {
     return (int) (of(seed, about) * bound);
   }
 
-  /** How long to wait for something that happens by chance once in {@code mean}. */
+  /** Returns an exponentially distributed waiting time with the given mean. */
   static double wait(double mean, long seed, long about) {
     return -Math.log(1 - of(seed, about)) * mean;
   }

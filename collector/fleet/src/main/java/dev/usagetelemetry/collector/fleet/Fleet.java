@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A synthetic fleet: clusters and single servers that are updated in waves, join and leave, beside
- * tests that run for some hours. The same seed and days make the same fleet.
+ * A synthetic fleet of clusters and single servers that upgrade in waves, join and leave, plus
+ * short-lived installations that run for some hours. The same seed and days always give the same
+ * fleet.
  */
 public final class Fleet {
 
@@ -22,10 +23,11 @@ public final class Fleet {
   }
 
   /**
-   * Makes one.
+   * Generates a fleet for the days from {@code first} to {@code last}.
    *
-   * @param products the first has half of the nodes, the second half of the rest, and so on
-   * @param nodes on the first day, without tests
+   * @param products the first product gets half of the nodes, the second half of the rest, and so
+   * on
+   * @param nodes the number of nodes on the first day, not counting short-lived installations
    */
   public static Fleet of(
       List<Product> products, int nodes, long seed, LocalDate first, LocalDate last) {
@@ -39,12 +41,12 @@ public final class Fleet {
     return new Fleet(last, installations);
   }
 
-  /** What its nodes report on a day. */
+  /** Returns the reports that the fleet's nodes send on a day. */
   public Stream<Report> reports(LocalDate day) {
     return running(day).flatMap(node -> node.reports(day.toEpochDay()).stream());
   }
 
-  /** The nodes of a day, whether they report or not. */
+  /** Returns the nodes that exist on a day, whether they report or not. */
   Stream<SyntheticNode> running(LocalDate day) {
     return installations.stream()
         .filter(installation -> installation.exists(day))
@@ -56,7 +58,7 @@ public final class Fleet {
         .mapToObj(number -> new SyntheticNode(installation, number));
   }
 
-  /** The releases of a product, newest first. */
+  /** Returns the synthetic releases of a product, newest first. */
   public List<SyntheticRelease> releases(Product product) {
     return SyntheticRelease.of(product.id(), last);
   }

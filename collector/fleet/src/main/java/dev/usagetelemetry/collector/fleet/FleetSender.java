@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages of a fleet to a collector on this machine, each on its own connection, as agents
- * do.
+ * Posts the messages of a synthetic fleet to a collector on this machine, each on its own
+ * connection, as agents do.
  */
 public final class FleetSender {
 
@@ -32,10 +32,10 @@ public final class FleetSender {
   private final Map<Integer, LongAdder> answers = new ConcurrentSkipListMap<>();
 
   /**
-   * A sender.
+   * Creates a sender for the collector at {@code to}.
    *
-   * @param bound after which nothing more is sent
-   * @throws IllegalArgumentException if it would send to another machine
+   * @param bound the time from now after which nothing more is sent
+   * @throws IllegalArgumentException if the URL is on another machine
    */
   public FleetSender(URI to, Duration bound) throws IOException {
     requireThisMachine(to);
@@ -44,7 +44,10 @@ public final class FleetSender {
     this.until = Instant.now().plus(bound);
   }
 
-  /** Refuses other machines: nobody could tell synthetic messages from real ones. */
+  /**
+   * Rejects a URL on another machine, because synthetic messages could not be distinguished from
+   * real messages there.
+   */
   public static void requireThisMachine(URI to) throws IOException {
     if (!isThisMachine(to)) {
       throw new IllegalArgumentException(
@@ -52,15 +55,15 @@ public final class FleetSender {
     }
   }
 
-  /** Whether a URL leads to this machine. */
+  /** Returns whether a URL's host resolves to a loopback address. */
   public static boolean isThisMachine(URI to) throws IOException {
     return to.getHost() != null && InetAddress.getByName(to.getHost()).isLoopbackAddress();
   }
 
   /**
-   * Sends a day of a fleet.
+   * Sends all messages that the fleet reports on one day.
    *
-   * @return how often each status was answered, 0 for no answer
+   * @return the number of responses so far by HTTP status, with status 0 for no response
    */
   public Map<Integer, LongAdder> send(Fleet fleet, LocalDate day) throws InterruptedException {
     var reports = fleet.reports(day).iterator();

@@ -5,13 +5,13 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * A synthetic cluster, or a server alone. Days are counted from 1970.
+ * A synthetic cluster or single server. All days are epoch days.
  *
- * @param seed of everything that is by chance
- * @param size how many nodes it has
- * @param first its first day
- * @param planned its last day, unless a bad release ends it earlier
- * @param releases newest first
+ * @param seed the seed for all random choices about this installation
+ * @param size the number of nodes
+ * @param first the first day on which it exists
+ * @param planned the last day, unless a bad release makes it leave earlier
+ * @param releases the product's releases, newest first
  */
 record Installation(
     Product product,
@@ -21,33 +21,42 @@ record Installation(
     long planned,
     List<SyntheticRelease> releases) {
 
-  /** What the seed decides. */
+  /**
+   * The key for the random choice of an upgrade habit. Like the keys below, it only has to be
+   * distinct.
+   */
   private static final int HABIT = 1;
 
   private static final int LEAVES = 2;
   private static final int IDS = 3;
   private static final int RELEASES = 100;
 
-  /** Nodes of a cluster are updated one after another, within this many days. */
+  /** The length of a rolling upgrade, in which a cluster's nodes are upgraded one after another. */
   private static final int ROLLING_DAYS = 3;
 
   private static final double LEAVE_AFTER_BAD_RELEASE = 0.3;
   private static final double WITHOUT_IDS = 0.02;
 
-  /** Days until an installation has a release, on average: keen, usual, careful and idle ones. */
+  /**
+   * The mean days from a release until an installation upgrades to it. Each installation gets one
+   * of these values at random, from eager to idle.
+   */
   private static final List<Integer> HABITS = List.of(5, 25, 25, 60, 60, 150, 700);
 
-  /** A test: it runs for some hours of one day. */
+  /** Returns whether this installation runs for only some hours of one day, as in a test run. */
   boolean isTest() {
     return first == planned;
   }
 
-  /** Whether its operator has switched off ids. */
+  /** Returns whether this installation sends ids. A small share of operators switch ids off. */
   boolean hasIds() {
     return Chance.of(seed, IDS) >= WITHOUT_IDS;
   }
 
-  /** Its last day. */
+  /**
+   * Returns the installation's last day, which is earlier than planned if it leaves after upgrading
+   * to the bad release.
+   */
   long last() {
     var taken = taken(SyntheticRelease.BAD, 0);
     var ran = taken <= planned && release(taken, 0) == SyntheticRelease.BAD;
@@ -57,9 +66,9 @@ record Installation(
   }
 
   /**
-   * The number of the release that a node runs on a day.
+   * Returns the index in {@code releases} of the release that a node runs on a day.
    *
-   * @param node its number in the installation
+   * @param node the node's number within the installation
    */
   int release(long day, int node) {
     for (var release = 0; release < releases.size() - 1; release++) {
@@ -70,7 +79,10 @@ record Installation(
     return releases.size() - 1;
   }
 
-  /** The day on which a node begins to run a release: its first one, if it began with it. */
+  /**
+   * Returns the day on which a node upgrades to a release, or the installation's first day if the
+   * release already existed then.
+   */
   long taken(int release, int node) {
     var date = releases.get(release).date().toEpochDay();
     if (date <= first || release == releases.size() - 1) {
@@ -82,7 +94,6 @@ record Installation(
         + (long) ROLLING_DAYS * node / size;
   }
 
-  /** Whether it exists on a day. */
   boolean exists(LocalDate day) {
     return first <= day.toEpochDay() && day.toEpochDay() <= last();
   }

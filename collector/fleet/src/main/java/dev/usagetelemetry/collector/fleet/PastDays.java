@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /**
- * Stores past days of a fleet, since messages over HTTP always count for today. It reads each
- * message as if it had arrived over HTTP.
+ * Writes past days of a synthetic fleet directly to a store, because messages sent over HTTP always
+ * count for today. Each message is validated as if it had arrived over HTTP.
  */
 public final class PastDays {
 
@@ -30,16 +30,18 @@ public final class PastDays {
   }
 
   /**
-   * Stores the days.
-   *
-   * @param today the day after the last one
+   * Stores the fleet's messages of each day from {@code first} up to, but not including, {@code
+   * today}.
    */
   public void store(Fleet fleet, LocalDate first, LocalDate today)
       throws SQLException, IOException, InterruptedException {
     store(fleet, first, today, day -> {});
   }
 
-  /** The same, and tells of each day when it is stored. */
+  /**
+   * Stores the fleet's messages of each day from {@code first} up to, but not including, {@code
+   * today}, and calls {@code progress} after each day.
+   */
   public void store(Fleet fleet, LocalDate first, LocalDate today, Consumer<LocalDate> progress)
       throws SQLException, IOException, InterruptedException {
     try {

@@ -6,24 +6,26 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the installations of a product: those that stay, some that join later, and tests. */
+/**
+ * Generates the synthetic installations of a product: those that exist from the start, those that
+ * join later, and short-lived installations.
+ */
 final class Population {
 
-  /** Most installations are one server. */
+  /** The distribution of installation sizes, in nodes. Most installations are a single server. */
   private static final List<Integer> SIZES = List.of(1, 1, 1, 1, 1, 1, 1, 1, 2, 3, 3, 3, 5, 7);
 
   private static final int LARGEST = 40;
   private static final double LARGE = 0.01;
 
-  /** In days. */
   private static final double MEAN_LIFE = 1_000;
 
   private static final double MEAN_AGE = 300;
 
-  /** Installations that join on a day, for each node of the first day. */
+  /** The number of lasting installations that join each day, per node of the first day. */
   private static final double JOIN = 0.001;
 
-  /** Tests on a working day, for each node of the first day. */
+  /** The number of short-lived installations on a working day, per node of the first day. */
   private static final double TEST = 0.015;
 
   private static final double TEST_ON_WEEKEND = 0.003;
@@ -41,7 +43,11 @@ final class Population {
     this.releases = SyntheticRelease.of(product.id(), last);
   }
 
-  /** Makes them. */
+  /**
+   * Generates a product's installations for the days from {@code first} to {@code last}.
+   *
+   * @param nodes the number of nodes on the first day
+   */
   static List<Installation> of(
       Product product, int nodes, long seed, LocalDate first, LocalDate last) {
     var population = new Population(product, seed, first, last);
@@ -54,7 +60,9 @@ final class Population {
     return List.copyOf(population.installations);
   }
 
-  /** Those that are there on the first day, with exactly this many nodes. */
+  /**
+   * Adds the installations that exist on the first day, with exactly {@code nodes} nodes in total.
+   */
   private void settle(int nodes) {
     var missing = nodes;
     for (var number = 0; missing > 0; number++) {

@@ -6,8 +6,9 @@ import java.util.Random;
 import java.util.stream.LongStream;
 
 /**
- * Simulates when the nodes of a fleet report after all have restarted within some minutes: first an
- * hour later, then every 24 hours. {@code spread} delays each node once, before its second report.
+ * Simulates the load on a collector after all nodes of a fleet have restarted within some minutes.
+ * Each node reports an hour after its start and then every 24 hours. The setting {@code spread}
+ * delays each node once by a random time, before its second report.
  */
 public final class Simulation {
 
@@ -18,29 +19,28 @@ public final class Simulation {
   private Simulation() {}
 
   /**
-   * The load at a collector.
+   * The simulated load on a collector.
    *
-   * @param minutes requests in each minute of the third day, when all delays are over
+   * @param minutes the number of requests in each minute of the third day, when all delays are over
    */
   public record Load(List<Long> minutes) {
 
-    /** Requests in the busiest second of the busiest minute, on average. */
+    /** Returns the average requests per second during the busiest minute. */
     public double peakASecond() {
       return minutes.stream().mapToLong(Long::longValue).max().orElse(0) / (double) MINUTE;
     }
 
-    /** Requests a second, over the day. */
+    /** Returns the average requests per second over the whole day. */
     public double meanASecond() {
       return minutes.stream().mapToLong(Long::longValue).sum() / (double) DAY;
     }
 
-    /** How many times the mean the peak is. */
     public double peakOverMean() {
       return peakASecond() / meanASecond();
     }
   }
 
-  /** A fleet that restarted within this time. */
+  /** Simulates a fleet whose nodes all restarted at random times within {@code restartedWithin}. */
   public static Load of(int nodes, Duration restartedWithin, Duration spread, long seed) {
     var random = new Random(seed);
     var minutes = new long[DAY / MINUTE];

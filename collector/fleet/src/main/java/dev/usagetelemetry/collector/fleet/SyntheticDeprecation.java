@@ -4,15 +4,16 @@ import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Deprecation;
 
 /**
- * What a synthetic node does with a deprecated flag or count. Its users leave it over the months,
- * and the older half of the releases that have the feature do not report it.
+ * Decides whether a synthetic node uses and reports a deprecated flag or counter on a day. Users
+ * abandon the feature over the months, and the older half of the releases that have it do not
+ * report it.
  */
 record SyntheticDeprecation(SyntheticNode node, Deprecation of, long day) {
 
-  /** In this many days, all users would leave it. */
+  /** The number of days over which all users abandon a deprecated feature. */
   private static final double LEAVING = 300;
 
-  /** They begin this many days before the newest release. */
+  /** How many days before the newest release users begin to abandon a deprecated feature. */
   private static final int ANNOUNCED = 60;
 
   boolean isReported() {

@@ -6,9 +6,9 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 
 /**
- * The ids in a message, which last as long as the agent's: all change on the same day every 90
- * days, and if the product has no lasting id of its own, at each start too. The nodes of a cluster
- * agree on them only if the product has one.
+ * Generates the pseudonymous ids in a synthetic message, with the same lifetime as the agent's. All
+ * ids change on the same day every 90 days. If the product has no lasting id of its own, they also
+ * change at each restart, and the nodes of a cluster do not agree on them.
  */
 final class SyntheticIds {
 
@@ -20,7 +20,10 @@ final class SyntheticIds {
     this.report = report;
   }
 
-  /** The id of a node of the same installation. */
+  /**
+   * Returns the id under which the reporting node knows the node with number {@code member} in its
+   * installation.
+   */
   UUID of(int member) {
     var node = report.node();
     var key =
@@ -33,7 +36,7 @@ final class SyntheticIds {
     return new UUID((high & ~0xF000L) | 0x8000L, (low & ~(0b11L << 62)) | (0b10L << 62));
   }
 
-  /** A word for each node of the installation. */
+  /** Returns the state of each node of the installation, by the node's id. */
   Map<String, String> members(IntFunction<String> state) {
     var members = new LinkedHashMap<String, String>();
     for (var member = 0; member < report.node().of().size(); member++) {

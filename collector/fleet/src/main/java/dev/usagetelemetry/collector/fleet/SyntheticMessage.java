@@ -9,17 +9,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The message of a report: the fields of its product's schema, with values as in real fleets. */
+/**
+ * Generates the JSON message of a synthetic report, with realistic values for the fields of its
+ * product's schema.
+ */
 final class SyntheticMessage {
 
   /**
-   * The entries that a component adds to the message of the server that it runs in. The schema does
-   * not say which servers can have one, so no synthetic one has.
+   * The top-level keys that an embedded component, such as a connection pool, adds to its server's
+   * message. Synthetic messages omit them, because the schema does not say which servers can have
+   * such a component.
    */
   private static final Set<String> OF_COMPONENTS =
       Set.of("agroalPools", "embeddedCaches", "hikariPools", "jgroupsChannels", "tomcatJdbcPools");
 
-  /** States of a healthy node that does not lead, the likeliest first. */
+  /** The states of a healthy node that is not the leader, in order of preference. */
   private static final List<String> HEALTHY = List.of("Alive", "Follower");
 
   private static final int VERSIONS_IN_A_TALLY = 5;
@@ -46,7 +50,7 @@ final class SyntheticMessage {
     Map<String, Object> message = new LinkedHashMap<>();
     for (var field : installation.product().history().newest().fields()) {
       if (field.isListed()) {
-        // An empty tally or list is sent too.
+        // Add the tally or list even if it stays empty, as the agent does.
         message.putIfAbsent(field.path().get(0), new LinkedHashMap<>());
       }
       var value = value(field);
@@ -100,7 +104,7 @@ final class SyntheticMessage {
         : new SyntheticSizes(report).of(name, field.unit());
   }
 
-  /** Some of the product's own releases stand in for those of its clients. */
+  /** Returns counts by client version, using the product's own newest releases as the versions. */
   private Map<String, Long> versions(SchemaField field) {
     var counts = new LinkedHashMap<String, Long>();
     for (var release : installation.releases().subList(0, VERSIONS_IN_A_TALLY)) {
@@ -121,7 +125,7 @@ final class SyntheticMessage {
     };
   }
 
-  /** Changes every week. */
+  /** Returns the number of the cluster's leader node, which is drawn anew every week. */
   private int leader() {
     return Chance.below(installation.size(), installation.seed(), report.day() / 7);
   }
@@ -142,7 +146,7 @@ final class SyntheticMessage {
       case "environment.processorArchitecture" -> chance < 0.8 ? "X64" : "Arm64";
       case "tag" -> "%016x".formatted(version().hashCode() * 0x9E3779B97F4A7C15L | 0xaL << 60);
       default ->
-          // The first words of a list are the most frequent.
+          // Squaring the random number makes the first words of a list the most frequent.
           field.words().isEmpty()
               ? version()
               : field.words().get((int) (field.words().size() * chance * chance));
@@ -158,12 +162,16 @@ final class SyntheticMessage {
     return switch (column) {
       case "environment.isContainer" -> container() < (installation.isTest() ? 0.9 : 0.6);
       case "environment.isKubernetes" -> container() < (installation.isTest() ? 0.1 : 0.35);
-      // How frequent it is depends only on the field.
+      // Each flag is true for a fixed share of installations, from 10% to 80%, derived from its
+      // name.
       default -> ofInstallation(column) < 0.1 + 0.7 * Chance.of(column.hashCode(), 0);
     };
   }
 
-  /** The same for both fields, since a node in Kubernetes is also in a container. */
+  /**
+   * Returns the one random number that decides both isContainer and isKubernetes, so that a node in
+   * Kubernetes is also in a container.
+   */
   private double container() {
     return ofInstallation("container");
   }

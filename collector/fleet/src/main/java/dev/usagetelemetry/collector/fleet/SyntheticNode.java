@@ -4,35 +4,43 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A synthetic node. As with the agent, its first report comes an hour after each start, and the
- * next ones every 24 hours.
+ * A synthetic node. Like the agent, it reports an hour after each start, and then every 24 hours.
  *
- * @param number in its installation
+ * @param number the node's number within its installation
  */
 record SyntheticNode(Installation of, int number) {
 
   private static final int HOUR = 60 * 60;
   private static final int DAY = 24 * HOUR;
 
-  /** What the node's seed decides. */
+  /**
+   * The key for the random choice of a restart interval. Like the keys below, it only has to be
+   * distinct.
+   */
   private static final int HABIT = 1;
 
   private static final int PHASE = 2;
   private static final int STARTS = 1_000_000;
   private static final int LOST = 2_000_000;
 
-  /** Days from one restart to the next, updates apart. */
+  /**
+   * The possible intervals, in days, between restarts other than for upgrades. Each installation
+   * gets one at random.
+   */
   private static final List<Integer> RESTARTS = List.of(1, 7, 30, 30, 90, 90, 90, 400, 400, 400);
 
-  /** One report in so many never arrives. */
+  /** On one in this many days, a node's reports never arrive. */
   private static final int LOST_ONE_IN = 100;
 
-  /** The same for all nodes with the same number in the same installation. */
+  /** Returns this node's random seed, which depends only on its installation and its number. */
   long seed() {
     return Chance.bits(of.seed(), 10_000 + number);
   }
 
-  /** What it reports on a day: nothing, one message, or two if it has started again. */
+  /**
+   * Returns the node's reports on an epoch day: none, one, or two if the node restarts after its
+   * regular report.
+   */
   List<Report> reports(long day) {
     var reports = new ArrayList<Report>(1);
     if (day < of.first() || day > of.last() || isLost(day)) {
@@ -61,7 +69,7 @@ record SyntheticNode(Installation of, int number) {
     return new Report(this, day, start, (day - start) * DAY + at - second(start));
   }
 
-  /** When on that day it starts, in seconds. */
+  /** Returns the second of the day at which the node starts, if it starts on that day. */
   private int second(long day) {
     return Chance.below(DAY, seed(), STARTS + day);
   }

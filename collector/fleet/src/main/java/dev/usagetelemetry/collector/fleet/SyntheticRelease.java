@@ -6,20 +6,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A release of a synthetic product. The versions are real ones; the dates depend on the fleet's
- * last day, so that every fleet of some weeks sees an update.
+ * A release in a synthetic fleet. The versions are real, but the dates are relative to the fleet's
+ * last day, so that every fleet of some weeks sees an upgrade.
  *
- * @param date from which on nodes have it
- * @param supportEnds the day after its last one with support
+ * @param date the first day on which nodes can run this release
+ * @param supportEnds the first day without support
  */
 public record SyntheticRelease(String version, LocalDate date, LocalDate supportEnds) {
 
-  /** The one before the newest: some installations that take it are never seen again. */
+  /**
+   * The index of the "bad" release, the second newest. Some installations that upgrade to it are
+   * never seen again.
+   */
   static final int BAD = 1;
 
   private static final int SUPPORTED_DAYS = 365;
 
-  /** Newest first. */
+  /** The versions of some well-known products, newest first, by product id. */
   private static final Map<String, List<String>> VERSIONS =
       Map.of(
           "kafka",
@@ -41,7 +44,8 @@ public record SyntheticRelease(String version, LocalDate date, LocalDate support
           "3.1.0", "3.0.0");
 
   /**
-   * The releases of a product, newest first: two and five weeks old, and the older the rarer.
+   * Returns a product's releases, newest first. The newest two are about two and five weeks old,
+   * and the gaps grow with age.
    *
    * @param last the fleet's last day
    */
@@ -55,7 +59,7 @@ public record SyntheticRelease(String version, LocalDate date, LocalDate support
     return List.copyOf(releases);
   }
 
-  /** Its line in the file for {@code --versions}. */
+  /** Returns this release as a line of a version list for the option {@code --versions}. */
   public String line(String product) {
     return "%s %s %s %s".formatted(product, version, date, supportEnds);
   }

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * The numbers in a message. Installations differ in scale: a large one has more of everything. What
- * they have grows with their age.
+ * Generates the numbers in a synthetic message. Each installation has a scale, so a large
+ * installation has more of everything, and its numbers grow with its age.
  */
 final class SyntheticSizes {
 
@@ -19,7 +19,7 @@ final class SyntheticSizes {
     this.report = report;
   }
 
-  /** The number in a field. */
+  /** Returns a realistic value for the numeric field with this column name. */
   long of(String column, Unit unit) {
     var scale = Math.exp(gaussian(installation().seed(), 0));
     var node = Chance.bits(report.node().seed(), column.hashCode());
@@ -50,14 +50,20 @@ final class SyntheticSizes {
     };
   }
 
-  /** Kafka's cluster size is that of its quorum, and brokers are counted apart. */
+  /**
+   * Returns the value of {@code configuration.clusterSize}. For a product like Kafka, which counts
+   * its brokers separately, that is the size of the quorum.
+   */
   private long voters() {
     var size = installation().size();
     var hasQuorum = installation().product().field("configuration", "brokerCount").isPresent();
     return hasQuorum ? Math.min(size, size < 10 ? 3 : 5) : size;
   }
 
-  /** One installation in 27 moves to a newer one each month. */
+  /**
+   * Returns the installation's Java version. The distribution drifts toward newer versions, by
+   * about one installation in 27 each month at each boundary.
+   */
   private long javaVersion() {
     var passed = report.day() - installation().releases().get(0).date().toEpochDay();
     var at = Chance.of(installation().seed(), "java".hashCode()) + passed / 800.0;

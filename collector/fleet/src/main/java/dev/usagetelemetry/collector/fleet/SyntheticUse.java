@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.fleet;
 import java.util.List;
 
 /**
- * What a synthetic installation does with a feature. Some features are popular, and some are used
- * only a few times a day, so that the first hour after a start often has no use.
+ * Decides whether and how often a synthetic node uses a feature. Some features are popular, and
+ * some are used only a few times a day, so that the first hour after a start often has no use.
  */
 record SyntheticUse(SyntheticNode node, String feature) {
 
@@ -12,19 +12,21 @@ record SyntheticUse(SyntheticNode node, String feature) {
 
   private static final int DAY = 24 * 60 * 60;
 
-  /** Whether the installation has the feature in use; the same for all its nodes. */
+  /**
+   * Returns whether the node's installation uses the feature. All its nodes get the same result.
+   */
   boolean isUsed() {
     return Chance.of(node.of().seed(), feature.hashCode())
         < 0.1 + 0.7 * Chance.of(feature.hashCode(), 0);
   }
 
-  /** The node's uses a day. */
+  /** Returns how many times a day the node uses the feature. */
   double rate() {
     var usual = USES_A_DAY.get(Chance.below(USES_A_DAY.size(), feature.hashCode(), 1));
     return isUsed() ? usual * (0.5 + Chance.wait(1, node.seed(), feature.hashCode())) : 0;
   }
 
-  /** The uses that a report has counted. */
+  /** Returns the number of uses in the time that a report covers, rounded up or down at random. */
   long count(Report report) {
     var chance =
         Chance.of(Chance.bits(node.seed(), feature.hashCode()), report.day() + report.uptime());

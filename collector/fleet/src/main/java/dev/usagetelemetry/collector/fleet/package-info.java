@@ -1,4 +1,4 @@
-/** Synthetic nodes to try a collector with. */
+/** Generates a synthetic fleet of servers for trying out and testing a collector. */
 @NullMarked
 package dev.usagetelemetry.collector.fleet;
 
