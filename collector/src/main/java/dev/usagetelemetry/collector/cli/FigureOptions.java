@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The options that control how much detail the page's figures reveal. */
 final class FigureOptions {
 
-  private static final int MOST_CROSSED = 10;
+  private static final int MAX_CROSSED = 10;
   private static final int MIN_GROUP = 20;
 
   @Mixin private ReleaseOptions releases;
@@ -74,8 +74,8 @@ final class FigureOptions {
       throw new IllegalArgumentException(
           "--own-fleet shows single services, so leave out --min-group");
     }
-    if (crossed.size() > MOST_CROSSED) {
-      throw new IllegalArgumentException("--cross takes up to %d fields".formatted(MOST_CROSSED));
+    if (crossed.size() > MAX_CROSSED) {
+      throw new IllegalArgumentException("--cross takes up to %d fields".formatted(MAX_CROSSED));
     }
     for (var field : crossed) {
       if (products.all().stream()

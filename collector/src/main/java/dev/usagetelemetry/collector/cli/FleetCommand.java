@@ -34,10 +34,10 @@ import picocli.CommandLine.Option;
     description = "Sends messages from a synthetic fleet to a collector on this machine.")
 final class FleetCommand implements Callable<Integer> {
 
-  private static final List<String> USUAL = List.of("kafka", "tomcat", "cassandra");
+  private static final List<String> DEFAULT_PRODUCTS = List.of("kafka", "tomcat", "cassandra");
 
   /** The number of days that are stored between two progress messages. */
-  private static final int PROGRESS = 10;
+  private static final int PROGRESS_INTERVAL_DAYS = 10;
 
   @Option(
       names = "--nodes",
@@ -94,12 +94,12 @@ final class FleetCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "PT10M",
       description = "Stops sending after this time (${DEFAULT-VALUE}).")
-  private Duration bound;
+  private Duration timeLimit;
 
   @Override
   public Integer call() throws Exception {
     var products = known.products();
-    var named = !ids.isEmpty() ? ids : known.ids().isEmpty() ? USUAL : known.ids();
+    var named = !ids.isEmpty() ? ids : known.ids().isEmpty() ? DEFAULT_PRODUCTS : known.ids();
     var chosen = named.stream().map(products::named).toList();
     var today = LocalDate.now(Clock.systemUTC());
     var first = today.minusDays(days);
@@ -108,7 +108,7 @@ final class FleetCommand implements Callable<Integer> {
       writeVersions(fleet, chosen, versions);
     }
     if (to.startsWith("http")) {
-      var sender = new FleetSender(URI.create(to), bound);
+      var sender = new FleetSender(URI.create(to), timeLimit);
       for (var day = first.plusDays(1); !day.isAfter(today); day = day.plusDays(1)) {
         System.out.println("Answers so far: " + sender.send(fleet, day));
       }
@@ -124,7 +124,7 @@ final class FleetCommand implements Callable<Integer> {
   }
 
   private void printProgress(long stored) {
-    if (stored % PROGRESS == 0 && stored < days) {
+    if (stored % PROGRESS_INTERVAL_DAYS == 0 && stored < days) {
       System.err.printf("Stored %d of %d days%n", stored, days);
     }
   }

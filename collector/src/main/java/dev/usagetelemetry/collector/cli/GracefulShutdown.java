@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class GracefulShutdown implements AutoCloseable {
 
-  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch stopRequested = new CountDownLatch(1);
   private final CountDownLatch done = new CountDownLatch(1);
   private final Runnable action;
 
@@ -53,8 +53,8 @@ final class GracefulShutdown implements AutoCloseable {
   }
 
   private void stop() {
-    if (asked.getCount() > 0) {
-      asked.countDown();
+    if (stopRequested.getCount() > 0) {
+      stopRequested.countDown();
       action.run();
     }
   }
@@ -70,7 +70,7 @@ final class GracefulShutdown implements AutoCloseable {
 
   /** Blocks until the command is asked to stop. */
   void await() throws InterruptedException {
-    asked.await();
+    stopRequested.await();
   }
 
   /** Signals that the command has finished, so that the shutdown hook lets the JVM exit. */

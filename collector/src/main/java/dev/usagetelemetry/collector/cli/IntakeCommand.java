@@ -50,21 +50,21 @@ final class IntakeCommand implements Callable<Integer> {
     var listening = listen.listening(isOwnFleet);
     var clock = Clock.systemUTC();
     var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    var news = new News(known.reloaded(metrics), choice, releases, metrics, clock);
+    var inputs = new LiveInputs(known.reloaded(metrics), choice, releases, metrics, clock);
     var settings = kafka.settings(to);
     TopicCheck.start(settings);
     var unknown = new UnknownFields(metrics);
     var labels = new ServiceLabels(isOwnFleet, metrics, clock);
-    var reader = news.derived(now -> new MessageReader(now.chosen(), unknown, labels));
+    var reader = inputs.derived(now -> new MessageReader(now.chosen(), unknown, labels));
     try (var stopping = new GracefulShutdown(() -> {});
         var topic = new TopicWriter(settings, clock);
         var collector =
             Collector.start(
                 listening,
-                news.derived(now -> new Documents(topic::isUp, metrics).with(now.notices())),
+                inputs.derived(now -> new Documents(topic::isUp, metrics).with(now.notices())),
                 new Collector.Receiving(reader, topic, metrics))) {
-      Polling.start(news::refresh);
-      listen.server().printAddress(collector.port(), news.state().chosen().all().size());
+      Polling.start(inputs::refresh);
+      listen.server().printAddress(collector.port(), inputs.state().chosen().all().size());
       stopping.await();
     }
     return 0;

@@ -35,7 +35,7 @@ final class LiveFolder {
   private final Period keep;
   private final PrometheusMeterRegistry metrics;
   private final Clock clock = Clock.systemUTC();
-  private final News news;
+  private final LiveInputs inputs;
   private final PublicationPolicy rules;
   private final Archive archive;
   private final FileWatch deletions;
@@ -56,11 +56,12 @@ final class LiveFolder {
     this.data = DataFolder.in(folder);
     this.keep = keep;
     this.metrics = metrics;
-    this.news = new News(known.reloaded(data, metrics), choice, figures.releases(), metrics, clock);
-    this.rules = figures.rules(news.state().all());
+    this.inputs =
+        new LiveInputs(known.reloaded(data, metrics), choice, figures.releases(), metrics, clock);
+    this.rules = figures.rules(inputs.state().all());
     // The archive gets all products, not just those in --products, so that days stored earlier for
     // other products are still packed and expired.
-    this.archive = new Archive(data, news.state().all());
+    this.archive = new Archive(data, inputs.state().all());
     this.deletions = new FileWatch(List.of(data.deletionMark()));
   }
 
@@ -68,8 +69,8 @@ final class LiveFolder {
     return data;
   }
 
-  News news() {
-    return news;
+  LiveInputs inputs() {
+    return inputs;
   }
 
   /**
@@ -86,15 +87,15 @@ final class LiveFolder {
     metrics.gauge("telemetry.page.failed", page, each -> each.hasFailed() ? 1 : 0);
     Polling.start(
         () -> {
-          var hasNews = news.refresh();
-          if (hasNews) {
-            archive.use(news.state().all());
+          var hasNewInputs = inputs.refresh();
+          if (hasNewInputs) {
+            archive.use(inputs.state().all());
           }
-          if (deletions.hasChanged() || hasNews) {
+          if (deletions.hasChanged() || hasNewInputs) {
             page.outdate();
           }
         });
-    return news.derived(
+    return inputs.derived(
         now ->
             new Documents(isReady, metrics)
                 .with(page, now.chosen(), rules.withServices())
@@ -103,7 +104,7 @@ final class LiveFolder {
 
   private Figures figures(DayWriter writer)
       throws IOException, SQLException, InterruptedException, CurrentPage.Explained {
-    var now = news.state();
+    var now = inputs.state();
     var today = LocalDate.now(clock);
     var maker = new FiguresMaker(data, now.chosen(), rules.with(now.catalog()));
     try {

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.opensearch.Preparation;
+import dev.usagetelemetry.collector.opensearch.SetupDocument;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +18,7 @@ final class OpenSearchCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "WHAT",
       description = "${COMPLETION-CANDIDATES}: the index template, or the role of a user.")
-  private Preparation preparation;
+  private SetupDocument preparation;
 
   @Mixin private ProductOptions known;
 

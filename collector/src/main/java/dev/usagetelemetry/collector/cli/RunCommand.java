@@ -47,7 +47,7 @@ final class RunCommand implements Callable<Integer> {
     var live = new LiveFolder(folder, keep, known, choice, figureOptions, metrics);
     var unknown = new UnknownFields(metrics);
     var labels = new ServiceLabels(figureOptions.isOwnFleet(), metrics, clock);
-    var reader = live.news().derived(now -> new MessageReader(now.chosen(), unknown, labels));
+    var reader = live.inputs().derived(now -> new MessageReader(now.chosen(), unknown, labels));
     try (var stopping = new GracefulShutdown(() -> {});
         var store = MessageStore.open(live.data(), clock);
         var collector =
@@ -55,7 +55,7 @@ final class RunCommand implements Callable<Integer> {
                 listening,
                 live.start(store.writer(), store::isUp),
                 new Collector.Receiving(reader, store, metrics))) {
-      listen.server().printAddress(collector.port(), live.news().state().chosen().all().size());
+      listen.server().printAddress(collector.port(), live.inputs().state().chosen().all().size());
       stopping.await();
     }
     return 0;

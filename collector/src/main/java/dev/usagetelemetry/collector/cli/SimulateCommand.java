@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 final class SimulateCommand implements Callable<Integer> {
 
   private static final String STEPS = " ▁▂▃▄▅▆▇█";
-  private static final int MINUTES_A_COLUMN = 30;
+  private static final int MINUTES_PER_COLUMN = 30;
 
   @Option(
       names = "--nodes",
@@ -52,7 +52,7 @@ final class SimulateCommand implements Callable<Integer> {
       var load = Simulation.of(nodes, restartedWithin, spread, 7);
       System.out.printf(
           "%-7s %7.1f %10.1f %16.2f%n",
-          spread, load.meanASecond(), load.peakASecond(), load.peakOverMean());
+          spread, load.meanPerSecond(), load.peakPerSecond(), load.peakOverMean());
     }
     for (var spread : spreads) {
       var load = Simulation.of(nodes, restartedWithin, spread, 7);
@@ -63,10 +63,10 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   private static String chart(Load load) {
-    var columns = load.minutes().size() / MINUTES_A_COLUMN;
+    var columns = load.minutes().size() / MINUTES_PER_COLUMN;
     var sums = new long[columns];
     for (var minute = 0; minute < load.minutes().size(); minute++) {
-      sums[minute / MINUTES_A_COLUMN] += load.minutes().get(minute);
+      sums[minute / MINUTES_PER_COLUMN] += load.minutes().get(minute);
     }
     var highest = LongStream.of(sums).max().orElse(1);
     var chart = new StringBuilder();

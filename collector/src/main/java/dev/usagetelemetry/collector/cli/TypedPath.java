@@ -45,7 +45,7 @@ final class TypedPath implements ITypeConverter<Path> {
    * would otherwise just give an empty page.
    *
    * @throws IllegalArgumentException if the path is missing, is a file, or is one product's
-   * subfolder
+   *     subfolder
    */
   static DataFolder messages(Path folder) throws IOException {
     if (!Files.exists(folder)) {

@@ -43,7 +43,7 @@ class MessageReaderTest {
       members.append(",\"%s\":\"Leader\"".formatted(new UUID(member, member)));
     }
     var text = BadInputs.GOOD.replaceFirst("}}$", members + "}}").getBytes(UTF_8);
-    assertThat(text).hasSizeBetween(400_000, MessageBody.LONGEST);
+    assertThat(text).hasSizeBetween(400_000, MessageBody.MAX_BYTES);
     assertThat(reader.read("kafka", text).body()).hasSize(text.length);
   }
 

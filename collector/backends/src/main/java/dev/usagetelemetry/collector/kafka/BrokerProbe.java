@@ -19,12 +19,12 @@ final class BrokerProbe implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(BrokerProbe.class);
 
-  private static final int PATIENCE_MILLIS = 5_000;
-  private static final int PAUSE_MILLIS = 2_000;
+  private static final int REQUEST_TIMEOUT_MILLIS = 5_000;
+  private static final int POLL_INTERVAL_MILLIS = 2_000;
 
   private final Admin admin;
   private final String topic;
-  private final Thread thread = new Thread(this::ask, "broker-probe");
+  private final Thread thread = new Thread(this::poll, "broker-probe");
   private volatile boolean isUp;
 
   private BrokerProbe(ClientSettings settings) {
@@ -46,7 +46,7 @@ final class BrokerProbe implements AutoCloseable {
     return isUp;
   }
 
-  private void ask() {
+  private void poll() {
     try {
       for (var isFirst = true; ; isFirst = false) {
         var fault = fault();
@@ -54,7 +54,7 @@ final class BrokerProbe implements AutoCloseable {
           LOG.warn("Topic {} cannot be written: {}", topic, fault.get());
         }
         isUp = fault.isEmpty();
-        Thread.sleep(PAUSE_MILLIS);
+        Thread.sleep(POLL_INTERVAL_MILLIS);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -63,7 +63,7 @@ final class BrokerProbe implements AutoCloseable {
 
   private Optional<String> fault() throws InterruptedException {
     try {
-      var options = new DescribeTopicsOptions().timeoutMs(PATIENCE_MILLIS);
+      var options = new DescribeTopicsOptions().timeoutMs(REQUEST_TIMEOUT_MILLIS);
       var isLeaderless =
           admin.describeTopics(List.of(topic), options).allTopicNames().get().values().stream()
               .flatMap(described -> described.partitions().stream())

@@ -73,24 +73,25 @@ public final class ClientSettings {
   }
 
   /** Creates a Kafka client from its properties. */
-  interface Maker<T> {
+  interface ClientFactory<T> {
     T with(Map<String, Object> settings);
   }
 
   /**
    * Creates a Kafka client from the properties file and the given properties.
    *
-   * @param usual defaults that the file may override
+   * @param defaults properties that the file may override
    * @param required properties that override the file
    * @throws IllegalArgumentException with Kafka's reason, if Kafka rejects a property
    */
-  <T> T client(Map<String, Object> usual, Map<String, Object> required, Maker<T> maker) {
+  <T> T client(
+      Map<String, Object> defaults, Map<String, Object> required, ClientFactory<T> factory) {
     // Kafka and JAAS load plugin classes through the context class loader, and the client's threads
     // inherit that loader.
-    var usualLoader = Thread.currentThread().getContextClassLoader();
+    var previousLoader = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(plugins);
     try {
-      return maker.with(with(usual, required));
+      return factory.with(with(defaults, required));
     } catch (KafkaException refused) {
       Throwable reason = refused;
       while (reason.getCause() != null) {
@@ -103,12 +104,12 @@ public final class ClientSettings {
       throw new IllegalArgumentException(
           "Kafka's client cannot start: " + reason.getMessage() + advice, refused);
     } finally {
-      Thread.currentThread().setContextClassLoader(usualLoader);
+      Thread.currentThread().setContextClassLoader(previousLoader);
     }
   }
 
-  private Map<String, Object> with(Map<String, Object> usual, Map<String, Object> required) {
-    var all = new HashMap<>(usual);
+  private Map<String, Object> with(Map<String, Object> defaults, Map<String, Object> required) {
+    var all = new HashMap<>(defaults);
     all.putAll(ofFile);
     all.putAll(required);
     all.put("bootstrap.servers", topic.brokers());

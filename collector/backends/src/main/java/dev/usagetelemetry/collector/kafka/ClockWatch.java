@@ -16,7 +16,7 @@ final class ClockWatch implements AutoCloseable {
    * The smallest backward step of the clock that is reported. Kafka's clients recover from a
    * smaller step by themselves.
    */
-  private static final long NOTICEABLE_MILLIS = 5_000;
+  private static final long MIN_STEP_MILLIS = 5_000;
 
   private final Thread thread;
 
@@ -24,7 +24,7 @@ final class ClockWatch implements AutoCloseable {
    * Starts a daemon thread that calls {@code whenSetBack} each time the system clock is set back.
    */
   ClockWatch(Runnable whenSetBack) {
-    var first = lead();
+    var first = clockOffset();
     thread = new Thread(() -> watch(first, whenSetBack), "clock-watch");
     thread.setDaemon(true);
     thread.start();
@@ -35,8 +35,8 @@ final class ClockWatch implements AutoCloseable {
     try {
       while (true) {
         TimeUnit.SECONDS.sleep(1);
-        var now = lead();
-        if (before - now > NOTICEABLE_MILLIS) {
+        var now = clockOffset();
+        if (before - now > MIN_STEP_MILLIS) {
           LOG.warn(
               "The clock was set back by {} seconds, so Kafka is connected anew",
               (before - now) / 1000);
@@ -57,7 +57,7 @@ final class ClockWatch implements AutoCloseable {
    * Returns the system clock minus the monotonic clock, in milliseconds. A drop in this difference
    * means that the system clock was set back.
    */
-  private static long lead() {
+  private static long clockOffset() {
     return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 

@@ -40,32 +40,32 @@ final class GroupOffsets {
    * The size limit for a commit's metadata, which is a broker's default for {@code
    * offset.metadata.max.bytes}.
    */
-  private static final int LONGEST_NOTE = 4_096;
+  private static final int MAX_NOTE_LENGTH = 4_096;
 
   private final Consumer<?, ?> consumer;
   private final TopicStore store;
-  private final Duration patience;
+  private final Duration timeout;
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
 
   /** The consumer group's offsets as of this reader's last successful seek or commit. */
   private final Map<TopicPartition, Long> expected = new HashMap<>();
 
-  private final Set<String> told = new HashSet<>();
-  private int longestNote = LONGEST_NOTE;
+  private final Set<String> logged = new HashSet<>();
+  private int maxNoteLength = MAX_NOTE_LENGTH;
 
-  GroupOffsets(Consumer<?, ?> consumer, TopicStore store, Duration patience) {
+  GroupOffsets(Consumer<?, ?> consumer, TopicStore store, Duration timeout) {
     this.consumer = consumer;
     this.store = store;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /** Moves the consumer to the first message that the store lacks, in each assigned partition. */
   void seek(String topicId) throws NotStored, IOException {
     var partitions = consumer.assignment();
-    committed = new HashMap<>(consumer.committed(partitions, patience));
+    committed = new HashMap<>(consumer.committed(partitions, timeout));
     committed.values().removeIf(Objects::isNull);
-    var first = consumer.beginningOffsets(partitions, patience);
-    var end = consumer.endOffsets(partitions, patience);
+    var first = consumer.beginningOffsets(partitions, timeout);
+    var end = consumer.endOffsets(partitions, timeout);
     var shortened =
         store.rewind(
             new TopicOffsets(
@@ -83,7 +83,7 @@ final class GroupOffsets {
       long oldest = requireNonNull(first.get(partition));
       var start = Math.max(wanted, oldest);
       if (shortened.contains(name) || wanted > requireNonNull(end.get(partition))) {
-        tell(
+        logOnce(
             Level.WARN,
             "Partition %s has lost messages that were read from it, so it is read from its beginning"
                 .formatted(partition));
@@ -98,14 +98,14 @@ final class GroupOffsets {
     }
     if (behindGroup > 0 && store.hasOwnPosition()) {
       store.inherit(noteOfGroup().orElse("").lines().toList());
-      tell(
+      logOnce(
           Level.INFO,
           "This folder lacks %d messages that its group has read, and reads them now"
               .formatted(behindGroup));
     }
     store.skipTo(new TopicPosition(skipped));
     if (lost > 0) {
-      tell(
+      logOnce(
           Level.WARN,
           "The topic no longer has %d messages that this store lacks, so the figures of their days are too low"
               .formatted(lost));
@@ -147,7 +147,7 @@ final class GroupOffsets {
       // it is an older backup, and must read the topic from the start.
       return Optional.of(TopicPosition.NONE);
     } else if (own.filter(position -> position.isOnlyOfOtherTopicsThan(topicId)).isPresent()) {
-      tell(
+      logOnce(
           Level.WARN,
           "This folder was filled from another topic, or the topic was created anew. It is read from its beginning, and the folder lacks whatever it had not read of the former one");
     }
@@ -162,8 +162,8 @@ final class GroupOffsets {
   }
 
   /** Logs a line only once, because each retry after a failure would repeat it. */
-  private void tell(Level level, String line) {
-    if (told.add(line)) {
+  private void logOnce(Level level, String line) {
+    if (logged.add(line)) {
       LOG.atLevel(level).log(line);
     }
   }
@@ -176,15 +176,15 @@ final class GroupOffsets {
     var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
     for (var partition : consumer.assignment()) {
       var note = partition.partition() == 0 && store.hasOwnPosition() ? note() : "";
-      offsets.put(partition, new OffsetAndMetadata(consumer.position(partition, patience), note));
+      offsets.put(partition, new OffsetAndMetadata(consumer.position(partition, timeout), note));
     }
     if (!offsets.equals(committed)) {
       try {
-        consumer.commitSync(offsets, patience);
+        consumer.commitSync(offsets, timeout);
         committed = offsets;
         expectCommitted();
       } catch (OffsetMetadataTooLarge lowerLimit) {
-        longestNote /= 2;
+        maxNoteLength /= 2;
       }
     }
   }
@@ -192,10 +192,10 @@ final class GroupOffsets {
   private String note() throws IOException {
     var note = new StringBuilder(FORMAT);
     for (var line : store.deletions()) {
-      if (note.length() + 1 + line.length() <= longestNote) {
+      if (note.length() + 1 + line.length() <= maxNoteLength) {
         note.append('\n').append(line);
       }
     }
-    return note.length() <= longestNote ? note.toString() : "";
+    return note.length() <= maxNoteLength ? note.toString() : "";
   }
 }

@@ -18,7 +18,7 @@ public final class Progress {
    * How long a store must wait before that is logged. Shorter waits are normal, as when another
    * process reads a day's file.
    */
-  private static final long NOTICEABLE = Duration.ofSeconds(5).toNanos();
+  private static final long LOG_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
 
   private volatile boolean isReady;
   private volatile long completeAt = System.nanoTime();
@@ -77,7 +77,7 @@ public final class Progress {
     if (waitsSince == null) {
       waitsSince = System.nanoTime();
     }
-    if (!cause.equals(logged) && System.nanoTime() - waitsSince >= NOTICEABLE) {
+    if (!cause.equals(logged) && System.nanoTime() - waitsSince >= LOG_AFTER_NANOS) {
       LOG.warn("Messages are waiting in Kafka: {}", cause);
       logged = cause;
     }

@@ -44,18 +44,18 @@ final class Subscription implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
   /** How often the consumer commits and fetches the topic's end offsets. */
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   /**
    * The pause after a small batch, which lets more messages accumulate. A write costs about as much
    * for one message as for hundreds.
    */
-  private static final Duration GATHERING = Duration.ofMillis(250);
+  private static final Duration LINGER = Duration.ofMillis(250);
 
-  private static final int FEW = 50;
+  private static final int SMALL_BATCH_SIZE = 50;
 
   /** The end offset of each partition, as it was at the {@link System#nanoTime} {@code at}. */
   private record Goal(Map<TopicPartition, Long> ends, long at) {}
@@ -75,7 +75,7 @@ final class Subscription implements AutoCloseable {
   private @Nullable String topicId;
 
   private @Nullable Goal goal;
-  private long lookedAt = System.nanoTime();
+  private long checkedAt = System.nanoTime();
   private boolean hasJoined;
 
   /**
@@ -111,7 +111,7 @@ final class Subscription implements AutoCloseable {
                 false),
             all -> new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
     this.admin = settings.client(Map.of(), Map.of(), Admin::create);
-    this.offsets = new GroupOffsets(consumer, store, PATIENCE);
+    this.offsets = new GroupOffsets(consumer, store, REQUEST_TIMEOUT);
     consumer.subscribe(List.of(topic.name()), new Rebalances());
   }
 
@@ -120,7 +120,7 @@ final class Subscription implements AutoCloseable {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> added) {
       hasJoined = true;
-      losePlace();
+      resetPosition();
     }
 
     @Override
@@ -136,7 +136,7 @@ final class Subscription implements AutoCloseable {
 
   /**
    * Polls once and stores the messages, or seeks if the consumer is not positioned. After a
-   * failure, call {@link #losePlace}, because messages may have been read but not stored.
+   * failure, call {@link #resetPosition}, because messages may have been read but not stored.
    */
   void read() throws NotStored, IOException, InterruptedException {
     var records = consumer.poll(topicId == null ? Duration.ofMillis(100) : POLL_TIMEOUT);
@@ -145,18 +145,18 @@ final class Subscription implements AutoCloseable {
       return;
     }
     if (records.isEmpty()) {
-      store.rest();
+      store.releaseFiles();
     } else {
       isStoring = true;
       store(records, topicId);
       isStoring = false;
-      if (records.count() < FEW) {
-        Thread.sleep(GATHERING.toMillis());
+      if (records.count() < SMALL_BATCH_SIZE) {
+        Thread.sleep(LINGER.toMillis());
       }
     }
-    if (System.nanoTime() - lookedAt >= PAUSE.toNanos()) {
-      lookedAt = System.nanoTime();
-      look();
+    if (System.nanoTime() - checkedAt >= CHECK_INTERVAL.toNanos()) {
+      checkedAt = System.nanoTime();
+      commitAndCheckLag();
     }
   }
 
@@ -164,7 +164,7 @@ final class Subscription implements AutoCloseable {
    * Pauses the consumer and discards its position, so that the next {@link #read} seeks to the
    * store's offsets again.
    */
-  void losePlace() {
+  void resetPosition() {
     topicId = null;
     consumer.pause(consumer.assignment());
     // Set a dummy position, because a poll fails for a partition that has none.
@@ -172,7 +172,7 @@ final class Subscription implements AutoCloseable {
   }
 
   private void seek() throws NotStored, IOException, InterruptedException {
-    store.rest();
+    store.releaseFiles();
     var described = describe();
     if (!hasJoined) {
       progress.waitFor("this store has not joined its consumer group yet");
@@ -196,13 +196,13 @@ final class Subscription implements AutoCloseable {
   }
 
   private TopicDescription describe() throws InterruptedException {
-    var options = new DescribeTopicsOptions().timeoutMs((int) PATIENCE.toMillis());
+    var options = new DescribeTopicsOptions().timeoutMs((int) REQUEST_TIMEOUT.toMillis());
     try {
       var described = admin.describeTopics(List.of(topic.name()), options).allTopicNames();
       // Add a timeout of our own, because the client's timeout does not expire if the system clock
       // is set back.
       return requireNonNull(
-          described.get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS).get(topic.name()));
+          described.get(2 * REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS).get(topic.name()));
     } catch (TimeoutException stalled) {
       throw new KafkaException("Kafka does not answer at " + topic.brokers());
     } catch (ExecutionException failure) {
@@ -241,14 +241,14 @@ final class Subscription implements AutoCloseable {
    * Checks that the topic was not recreated, commits the offsets, and fetches the end offsets to
    * measure the lag. A poll alone reveals neither that Kafka is down nor how much is left to read.
    */
-  private void look() throws IOException, InterruptedException {
+  private void commitAndCheckLag() throws IOException, InterruptedException {
     if (!describe().topicId().toString().equals(topicId)) {
-      losePlace();
+      resetPosition();
       return;
     }
     offsets.commit();
     if (goal == null || isReached(goal)) {
-      goal = new Goal(consumer.endOffsets(consumer.assignment(), PATIENCE), lookedAt);
+      goal = new Goal(consumer.endOffsets(consumer.assignment(), REQUEST_TIMEOUT), checkedAt);
       if (isReached(goal)) {
         progress.advance();
       }
@@ -259,12 +259,12 @@ final class Subscription implements AutoCloseable {
    * Returns whether every partition has been read up to its end offset in {@code goal}. If so,
    * reports the store as caught up to the time of that goal.
    */
-  private boolean isReached(Goal some) {
+  private boolean isReached(Goal goal) {
     var isReached =
-        some.ends().entrySet().stream()
-            .allMatch(end -> consumer.position(end.getKey(), PATIENCE) >= end.getValue());
+        goal.ends().entrySet().stream()
+            .allMatch(end -> consumer.position(end.getKey(), REQUEST_TIMEOUT) >= end.getValue());
     if (isReached) {
-      progress.complete(some.at());
+      progress.complete(goal.at());
     }
     return isReached;
   }
@@ -284,7 +284,7 @@ final class Subscription implements AutoCloseable {
     } finally {
       admin.close(Duration.ZERO);
       try {
-        consumer.close(CloseOptions.timeout(PATIENCE));
+        consumer.close(CloseOptions.timeout(REQUEST_TIMEOUT));
       } catch (KafkaException away) {
         // If the consumer cannot leave its group, Kafka removes it after the session timeout.
       }

@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
 public final class TopicCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicCheck.class);
-  private static final long PATIENCE_SECONDS = 30;
-  private static final int COPIES = 2;
+  private static final long REQUEST_TIMEOUT_SECONDS = 30;
+  private static final int MIN_REPLICAS = 2;
 
   /**
    * The shortest acceptable retention. A message's timestamp is the previous midnight, so Kafka may
    * remove it up to a day early.
    */
-  private static final Duration SHORTEST = Duration.ofDays(2);
+  private static final Duration MIN_RETENTION = Duration.ofDays(2);
 
   private TopicCheck() {}
 
@@ -47,11 +47,11 @@ public final class TopicCheck {
     var name = settings.topic().name();
     try (var admin = settings.client(Map.of(), Map.of(), Admin::create)) {
       var topics = admin.describeTopics(List.of(name)).allTopicNames();
-      var topic = requireNonNull(topics.get(PATIENCE_SECONDS, TimeUnit.SECONDS).get(name));
+      var topic = requireNonNull(topics.get(REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS).get(name));
       var resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
       var settingsOfTopic = admin.describeConfigs(List.of(resource)).all();
       var values = new HashMap<String, String>();
-      requireNonNull(settingsOfTopic.get(PATIENCE_SECONDS, TimeUnit.SECONDS).get(resource))
+      requireNonNull(settingsOfTopic.get(REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS).get(resource))
           .entries()
           .forEach(entry -> values.put(entry.name(), entry.value()));
       faults(replicas(topic), values).forEach(fault -> LOG.warn("Topic {} {}", name, fault));
@@ -82,14 +82,14 @@ public final class TopicCheck {
    */
   static List<String> faults(int replicas, Map<String, String> configuration) {
     var faults = new ArrayList<String>();
-    var inSync = number(configuration, "min.insync.replicas", COPIES);
-    if (Math.min(replicas, inSync) < COPIES) {
+    var inSync = number(configuration, "min.insync.replicas", MIN_REPLICAS);
+    if (Math.min(replicas, inSync) < MIN_REPLICAS) {
       faults.add(
           "has %d replicas and min.insync.replicas=%d, so a 204 means one copy. Use 3 and 2"
               .formatted(replicas, inSync));
     }
     var retention = number(configuration, "retention.ms", -1);
-    if (retention >= 0 && retention < SHORTEST.toMillis()) {
+    if (retention >= 0 && retention < MIN_RETENTION.toMillis()) {
       faults.add(
           "may forget messages before they are stored, since Kafka counts retention.ms from the"
               + " midnight before. Use two days or more");

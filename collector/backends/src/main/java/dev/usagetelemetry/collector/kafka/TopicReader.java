@@ -48,7 +48,7 @@ public final class TopicReader {
    * Reads the topic until {@link #stop} is called, and then closes the store.
    *
    * @throws IOException if Kafka or the store refuses access before any message was stored, as with
-   * a wrong password
+   *     a wrong password
    */
   public void run() throws IOException, InterruptedException {
     var clockWatch =
@@ -63,8 +63,8 @@ public final class TopicReader {
         var cause = attempt();
         if (cause.isPresent()) {
           progress.waitFor(cause.get());
-          subscription.losePlace();
-          store.rest();
+          subscription.resetPosition();
+          store.releaseFiles();
           var unused = stopped.await(RETRY_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         }
         if (needsNewClients.getAndSet(false)) {

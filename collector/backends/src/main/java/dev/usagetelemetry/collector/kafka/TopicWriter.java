@@ -34,10 +34,10 @@ public final class TopicWriter implements Destination, AutoCloseable {
    * The timeout for delivering a message to Kafka. It is below the ten seconds after which an agent
    * gives up.
    */
-  private static final int PATIENCE_MILLIS = 8_000;
+  private static final int DELIVERY_TIMEOUT_MILLIS = 8_000;
 
   /** How long after a failed send further messages are refused without trying Kafka. */
-  private static final int REST_SECONDS = 3;
+  private static final int BACKOFF_SECONDS = 3;
 
   private final Topic topic;
   private final Clock clock;
@@ -46,7 +46,7 @@ public final class TopicWriter implements Destination, AutoCloseable {
   private volatile BrokerProbe probe;
 
   /** The {@link System#nanoTime} of the last failed send, or null if the last send succeeded. */
-  private volatile @Nullable Long failed;
+  private volatile @Nullable Long failedAt;
 
   public TopicWriter(ClientSettings settings, Clock clock) {
     this.topic = settings.topic();
@@ -62,7 +62,7 @@ public final class TopicWriter implements Destination, AutoCloseable {
     producer = producer(settings);
     probe = BrokerProbe.start(settings);
     oldProbe.close();
-    oldProducer.close(Duration.ofMillis(PATIENCE_MILLIS));
+    oldProducer.close(Duration.ofMillis(DELIVERY_TIMEOUT_MILLIS));
   }
 
   private static KafkaProducer<String, String> producer(ClientSettings settings) {
@@ -72,11 +72,11 @@ public final class TopicWriter implements Destination, AutoCloseable {
             ProducerConfig.ACKS_CONFIG,
             "all",
             ProducerConfig.MAX_BLOCK_MS_CONFIG,
-            PATIENCE_MILLIS / 2,
+            DELIVERY_TIMEOUT_MILLIS / 2,
             ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-            PATIENCE_MILLIS / 2,
+            DELIVERY_TIMEOUT_MILLIS / 2,
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-            PATIENCE_MILLIS),
+            DELIVERY_TIMEOUT_MILLIS),
         all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
   }
 
@@ -102,10 +102,10 @@ public final class TopicWriter implements Destination, AutoCloseable {
                 List.of(new RecordHeader(PRODUCT, message.product().getBytes(UTF_8)))),
             (metadata, failure) -> {
               if (failure == null) {
-                failed = null;
+                failedAt = null;
                 stored.complete(null);
               } else {
-                failed = System.nanoTime();
+                failedAt = System.nanoTime();
                 stored.completeExceptionally(failure);
               }
             });
@@ -118,8 +118,8 @@ public final class TopicWriter implements Destination, AutoCloseable {
   }
 
   private boolean hasJustFailed() {
-    var last = failed;
-    return last != null && System.nanoTime() - last < TimeUnit.SECONDS.toNanos(REST_SECONDS);
+    var last = failedAt;
+    return last != null && System.nanoTime() - last < TimeUnit.SECONDS.toNanos(BACKOFF_SECONDS);
   }
 
   /** Sends the pending messages, and closes the clients. */

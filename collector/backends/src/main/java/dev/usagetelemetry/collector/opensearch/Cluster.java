@@ -22,15 +22,15 @@ import tools.jackson.databind.node.MissingNode;
 /** A minimal HTTP client for an OpenSearch cluster. */
 public final class Cluster {
 
-  private static final Duration TO_CONNECT = Duration.ofSeconds(10);
-  private static final Duration TO_ANSWER = Duration.ofSeconds(60);
-  private static final int TOO_MANY = 429;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+  private static final int TOO_MANY_REQUESTS = 429;
 
   /**
    * The text of OpenSearch's error for too many shards. It comes with status 400, but is worth a
    * retry, because it ends when somebody deletes an index.
    */
-  private static final String NO_ROOM = "maximum shards open";
+  private static final String SHARD_LIMIT_ERROR = "maximum shards open";
 
   /** An error that a retry does not fix, such as a wrong password or a missing permission. */
   public static final class Refusal extends IOException {
@@ -56,20 +56,21 @@ public final class Cluster {
         credentials == null
             ? null
             : "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
-    this.client = HttpClient.newBuilder().sslContext(trusted).connectTimeout(TO_CONNECT).build();
+    this.client =
+        HttpClient.newBuilder().sslContext(trusted).connectTimeout(CONNECT_TIMEOUT).build();
   }
 
   /**
    * Posts JSON, and returns the parsed response.
    *
    * @param list a JSON pointer to an array that the response must have, which shows that it is from
-   * OpenSearch and not a proxy's own page
+   *     OpenSearch and not a proxy's own page
    * @throws Refusal if a retry would not help
    */
   JsonNode post(String path, String json, String list) throws IOException, InterruptedException {
     var request =
         HttpRequest.newBuilder(url.resolve(path))
-            .timeout(TO_ANSWER)
+            .timeout(RESPONSE_TIMEOUT)
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(json));
     if (authorization != null) {
@@ -110,14 +111,14 @@ public final class Cluster {
    * has only the error's type, because OpenSearch's reason quotes messages and names the user.
    */
   static void requireSuccess(int status, JsonNode error) throws IOException {
-    if (error.path("reason").asString("").contains(NO_ROOM)) {
+    if (error.path("reason").asString("").contains(SHARD_LIMIT_ERROR)) {
       throw new IOException(
           "OpenSearch has no room for another index: delete old ones, or raise"
               + " cluster.max_shards_per_node");
     }
     var why =
         "OpenSearch answered %d %s".formatted(status, error.path("type").asString("")).strip();
-    if (status < 200 || status >= 500 || status == TOO_MANY) {
+    if (status < 200 || status >= 500 || status == TOO_MANY_REQUESTS) {
       throw new IOException(why);
     } else if (status >= 300) {
       throw new Refusal(why);

@@ -18,13 +18,13 @@ import tools.jackson.databind.JsonNode;
 /** Reads all messages from OpenSearch day by day, with each node's messages in order of arrival. */
 public final class DocumentReader {
 
-  private static final int AT_A_TIME = 5_000;
+  private static final int PAGE_SIZE = 5_000;
 
   /**
    * Makes a search fail if a shard fails. By default, OpenSearch would omit that shard's documents
    * and return 200.
    */
-  private static final String WHOLE = "?allow_partial_search_results=false";
+  private static final String NO_PARTIAL_RESULTS = "?allow_partial_search_results=false";
 
   private static final String HITS = "/hits/hits";
 
@@ -39,7 +39,7 @@ public final class DocumentReader {
    * never moves in this order, so paging needs no snapshot. Documents written by releases up to
    * 1.1.0 have no offset, and come first.
    */
-  private static final String NEXT =
+  private static final String NEXT_PAGE =
       """
       {"size": %d, "track_total_hits": false, "_source": true, "query": {"term": {"day": "%s"}},
         "sort": ["node", {"%s": {"missing": -1, "unmapped_type": "long"}}], "search_after": %s}
@@ -64,7 +64,7 @@ public final class DocumentReader {
   /** Returns the ids of the products that have messages on each day, oldest day first. */
   private Map<LocalDate, List<String>> days() throws IOException, InterruptedException {
     var days = new TreeMap<LocalDate, List<String>>();
-    var found = cluster.post("/" + Indices.ALL + "/_search" + WHOLE, DAYS, HITS);
+    var found = cluster.post("/" + Indices.ALL + "/_search" + NO_PARTIAL_RESULTS, DAYS, HITS);
     for (var product : found.at("/aggregations/product/buckets")) {
       for (var day : product.at("/day/buckets")) {
         days.computeIfAbsent(
@@ -77,21 +77,21 @@ public final class DocumentReader {
 
   private void copy(String product, LocalDate day, DayStore to)
       throws IOException, SQLException, NotStored, InterruptedException {
-    var path = "/" + Indices.of(product, day) + "/_search" + WHOLE;
+    var path = "/" + Indices.of(product, day) + "/_search" + NO_PARTIAL_RESULTS;
     var messages = new ArrayList<StoredMessage>();
     var last = "[\"\", -1]";
     do {
       messages.clear();
       for (var hit :
           cluster
-              .post(path, NEXT.formatted(AT_A_TIME, day, DocumentWriter.OFFSET, last), HITS)
+              .post(path, NEXT_PAGE.formatted(PAGE_SIZE, day, DocumentWriter.OFFSET, last), HITS)
               .at(HITS)) {
         last = hit.path("sort").toString();
         var node = UUID.fromString(hit.at("/sort/0").asString());
         messages.add(new StoredMessage(product, node, body(hit.path("_source"))));
       }
       to.store(day, messages);
-    } while (messages.size() == AT_A_TIME);
+    } while (messages.size() == PAGE_SIZE);
   }
 
   private static String body(JsonNode document) {

@@ -49,13 +49,13 @@ public final class DocumentWriter implements DayStore, TopicStore {
    * The length of a chunk of an unindexed message. In an index from an earlier template, each chunk
    * is a keyword, which may have at most 32,766 bytes.
    */
-  private static final int PIECE = 8_000;
+  private static final int CHUNK_LENGTH = 8_000;
 
   /**
    * The error types for a message that does not fit an index, which allows one type for each field
    * name and a limited number of fields.
    */
-  private static final Set<String> UNFIT =
+  private static final Set<String> MAPPING_ERRORS =
       Set.of("mapper_parsing_exception", "illegal_argument_exception");
 
   private final Cluster cluster;
@@ -80,7 +80,7 @@ public final class DocumentWriter implements DayStore, TopicStore {
   @Override
   public void store(List<TopicRecord> records) throws NotStored, IOException, InterruptedException {
     try {
-      var unfit = write(records, body -> "\"message\":" + body, UNFIT);
+      var unfit = write(records, body -> "\"message\":" + body, MAPPING_ERRORS);
       write(unfit, DocumentWriter::asText, Set.of());
     } catch (Cluster.Refusal permanent) {
       throw permanent;
@@ -141,8 +141,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
 
   private static String asText(String body) {
     var pieces = JsonNodeFactory.instance.arrayNode();
-    for (var from = 0; from < body.length(); from += PIECE) {
-      pieces.add(body.substring(from, Math.min(body.length(), from + PIECE)));
+    for (var from = 0; from < body.length(); from += CHUNK_LENGTH) {
+      pieces.add(body.substring(from, Math.min(body.length(), from + CHUNK_LENGTH)));
     }
     return "\"" + UNINDEXED + "\":" + pieces;
   }

@@ -24,7 +24,7 @@ public final class Advisories {
    * A location of OSV records, from the option {@code --advisories}.
    *
    * @param product the id or name of the product that the records are about; null to decide by
-   * their packages
+   *     their packages
    * @param path a file, a zip or a folder
    */
   public record Source(@Nullable String product, Path path) {}

@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param name the file's name
  * @param packages the packages that all records of the page have in common, which include the
- * package that was queried
+ *     package that was queried
  */
 record ApiPage(String name, Set<OsvPackage> packages, boolean isLast) {
 

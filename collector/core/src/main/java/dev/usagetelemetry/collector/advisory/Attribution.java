@@ -45,7 +45,7 @@ final class Attribution {
    * The records of all sources, assigned to their products.
    *
    * @param byProduct the records by the id of their product, component or library. An id is missing
-   * if no record is about it, no empty list was given for it, and no full export covers it
+   *     if no record is about it, no empty list was given for it, and no full export covers it
    * @param empty the sources without any record
    */
   record Result(Map<String, ProductRecords> byProduct, List<AsOf> ages, Set<Path> empty) {}
@@ -130,13 +130,13 @@ final class Attribution {
     if (!unfinished.isEmpty()) {
       warnings.accept(
           "These answers of OSV's API have more pages (next_page_token), so no version of their products counts as unaffected: %s. Add the other pages, or take OSV's export"
-              .formatted(Few.of(unfinished.stream().map(ApiPage::name).toList())));
+              .formatted(ShortList.of(unfinished.stream().map(ApiPage::name).toList())));
     }
     var lacking = packages.lacking().stream().filter(id -> !byProduct.containsKey(id)).toList();
     if (!lacking.isEmpty() && sources.stream().anyMatch(source -> source.product() == null)) {
       warnings.accept(
           "These products get no advisories, since their schemas name no package: %s. Add \"packages\" to their profiles, or use --advisories PRODUCT=PATH"
-              .formatted(Few.of(lacking)));
+              .formatted(ShortList.of(lacking)));
     }
     return all;
   }
@@ -185,7 +185,7 @@ final class Attribution {
     if (!unnamed.isEmpty()) {
       warnings.accept(
           "These records in %s name no package, and count only with --advisories PRODUCT=PATH: %s"
-              .formatted(path, Few.of(unnamed)));
+              .formatted(path, ShortList.of(unnamed)));
     } else if (!isOfUse && contents.written() != null) {
       warnings.accept("No record in %s is about a package of a known product".formatted(path));
     }

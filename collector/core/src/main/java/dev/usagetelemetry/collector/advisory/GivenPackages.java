@@ -23,7 +23,7 @@ final class GivenPackages {
    * Records with more Maven groups than this are taken for a general database, not for one vendor's
    * advisories.
    */
-  private static final int MOST_GROUPS = 10;
+  private static final int MAX_GROUPS = 10;
 
   private GivenPackages() {}
 
@@ -36,14 +36,14 @@ final class GivenPackages {
   static Set<OsvPackage> of(
       String id, String name, Set<OsvPackage> all, Packages packages, Consumer<String> warnings)
       throws IOException {
-    var upstream = some(all, each -> each.hasUpstreamVersions() && !each.isUnnamed());
-    var own = some(all, each -> packages.owners(each).contains(id));
+    var upstream = filter(all, each -> each.hasUpstreamVersions() && !each.isUnnamed());
+    var own = filter(all, each -> packages.owners(each).contains(id));
     if (own.isEmpty()
         && !all.isEmpty()
         && all.stream().noneMatch(OsvPackage::hasUpstreamVersions)) {
       throw new IOException(
           "the advisories of %s have no package of Maven or Bitnami, only: %s"
-              .formatted(id, Few.of(all)));
+              .formatted(id, ShortList.of(all)));
     }
     var names = List.of(words(id), words(name));
     var isGuessed = own.isEmpty() && !packages.areNamedBy(id);
@@ -52,8 +52,8 @@ final class GivenPackages {
     own.addAll(
         isGuessed
             ? likeliest(upstream, names)
-            : some(upstream, each -> names.contains(words(each.name()))));
-    var others = some(all, each -> !own.contains(each) && !each.isUnnamed());
+            : filter(upstream, each -> names.contains(words(each.name()))));
+    var others = filter(all, each -> !own.contains(each) && !each.isUnnamed());
     var urls = own.stream().flatMap(each -> each.urls().stream().limit(1)).collect(toSet());
     if (isGuessed
         && !upstream.isEmpty()
@@ -64,13 +64,13 @@ final class GivenPackages {
           "The schema of %s names no package, so these count as it: %s%s. Name its own under \"packages\" in its profile"
               .formatted(
                   id,
-                  urls.isEmpty() ? "none" : Few.of(urls),
-                  others.isEmpty() ? "" : "; these do not: " + Few.of(others)));
+                  urls.isEmpty() ? "none" : ShortList.of(urls),
+                  others.isEmpty() ? "" : "; these do not: " + ShortList.of(others)));
     } else if (!others.isEmpty()) {
       warnings.accept(
-          "These packages are not %s, and are left out: %s".formatted(id, Few.of(others)));
+          "These packages are not %s, and are left out: %s".formatted(id, ShortList.of(others)));
     }
-    own.addAll(some(all, OsvPackage::isUnnamed));
+    own.addAll(filter(all, OsvPackage::isUnnamed));
     return own;
   }
 
@@ -81,7 +81,7 @@ final class GivenPackages {
    */
   private static Set<OsvPackage> likeliest(Set<OsvPackage> all, List<String> names) {
     var alike =
-        some(
+        filter(
             all,
             each ->
                 Stream.of(each.name().split("[.:/]", -1))
@@ -90,12 +90,11 @@ final class GivenPackages {
                     || names.stream()
                         .anyMatch(words(each.name().replaceFirst(".*:", ""))::startsWith));
     var groups =
-        (alike.isEmpty() ? some(all, each -> hasWords(each, names)) : alike)
+        (alike.isEmpty() ? filter(all, each -> hasWords(each, names)) : alike)
             .stream().map(GivenPackages::group).collect(toSet());
     var takesAll =
-        groups.isEmpty()
-            && all.stream().map(GivenPackages::group).distinct().count() <= MOST_GROUPS;
-    return some(all, each -> takesAll || groups.contains(group(each)));
+        groups.isEmpty() && all.stream().map(GivenPackages::group).distinct().count() <= MAX_GROUPS;
+    return filter(all, each -> takesAll || groups.contains(group(each)));
   }
 
   private static boolean hasWords(OsvPackage of, List<String> names) {
@@ -116,7 +115,7 @@ final class GivenPackages {
     return " " + name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", " ").strip() + " ";
   }
 
-  private static Set<OsvPackage> some(Set<OsvPackage> all, Predicate<OsvPackage> isWanted) {
+  private static Set<OsvPackage> filter(Set<OsvPackage> all, Predicate<OsvPackage> isWanted) {
     return all.stream().filter(isWanted).collect(Collectors.toCollection(HashSet::new));
   }
 }

@@ -42,10 +42,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class OsvFiles {
 
-  static final int MOST = 100_000;
+  static final int MAX_RECORDS = 100_000;
 
   /** The limit for the JSON tokens in one file. As a tree, that many take up to 200 MB. */
-  private static final int MOST_TOKENS = 3_000_000;
+  private static final int MAX_TOKENS = 3_000_000;
 
   private static final Pattern ABOUT_A_REPOSITORY =
       Pattern.compile(
@@ -59,7 +59,7 @@ final class OsvFiles {
                       JsonReadFeature.ALLOW_YAML_COMMENTS,
                       JsonReadFeature.ALLOW_TRAILING_COMMA)
                   .streamReadConstraints(
-                      StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build())
+                      StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
                   .build())
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
@@ -72,7 +72,7 @@ final class OsvFiles {
    * The records that were read from one source.
    *
    * @param written the latest modification day of its files; null for an empty folder, which may
-   * result from a failed download. Only an explicit empty list means "no advisories"
+   *     result from a failed download. Only an explicit empty list means "no advisories"
    * @param downloads the date of each zip and each API response in the source
    * @param isWhole false if a file that may hold records could not be read
    */
@@ -166,7 +166,8 @@ final class OsvFiles {
     }
     if (!broken.isEmpty()) {
       warnings.accept(
-          "These records are left out, so no version counts as unaffected: " + Few.of(broken));
+          "These records are left out, so no version counts as unaffected: "
+              + ShortList.of(broken));
     }
     if (!skipped.isEmpty()) {
       warnings.accept(
@@ -314,7 +315,7 @@ final class OsvFiles {
   }
 
   private void requireRoom(String name) throws IOException {
-    if (records.size() + skipped.size() + pages.size() >= MOST) {
+    if (records.size() + skipped.size() + pages.size() >= MAX_RECORDS) {
       throw new IOException("%s makes it more than 100,000 records".formatted(name));
     }
   }

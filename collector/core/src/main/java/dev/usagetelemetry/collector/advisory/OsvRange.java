@@ -90,9 +90,9 @@ final class OsvRange {
   }
 
   /** Returns whether the events alternate between a start and an end. */
-  private boolean alternate(List<Event> some) {
-    return IntStream.range(0, some.size())
-        .allMatch(at -> (some.get(at).kind == null) == (at % 2 == firstBeginning()));
+  private boolean alternate(List<Event> sequence) {
+    return IntStream.range(0, sequence.size())
+        .allMatch(at -> (sequence.get(at).kind == null) == (at % 2 == firstBeginning()));
   }
 
   /**

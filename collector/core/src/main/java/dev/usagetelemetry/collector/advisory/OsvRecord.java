@@ -44,7 +44,7 @@ record OsvRecord(
     List<Affected> affected) {
 
   /** The length to which texts from a record are cut, so that they fit a row of a table. */
-  private static final int LONGEST_TEXT = 200;
+  private static final int MAX_TEXT_LENGTH = 200;
 
   /**
    * Parses a timestamp leniently, because authors of records may omit the time or the offset. The
@@ -65,7 +65,7 @@ record OsvRecord(
    *
    * @param unclear the versions that may be affected too
    * @param firstListed the oldest release that the entry lists explicitly. Like {@code lastListed},
-   * it is null if the entry lists no releases
+   *     it is null if the entry lists no releases
    */
   record Affected(
       OsvPackage of,
@@ -173,7 +173,7 @@ record OsvRecord(
     var line = new StringBuilder();
     var all = text.strip();
     all.codePoints()
-        .limit(LONGEST_TEXT)
+        .limit(MAX_TEXT_LENGTH)
         .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.FORMAT ? ' ' : c)
         .map(c -> Character.getType(c) == Character.SURROGATE ? ' ' : c)
         .forEach(line::appendCodePoint);

@@ -16,8 +16,8 @@ import java.util.zip.ZipFile;
 /** Reads the files in a zip of OSV records into memory, one at a time. */
 final class OsvZip {
 
-  private static final int MOST_PACKED_MIB = 128;
-  private static final int MOST_UNPACKED_MIB = 1024;
+  private static final int MAX_PACKED_MIB = 128;
+  private static final int MAX_UNPACKED_MIB = 1024;
 
   /** Receives the name and the text of each file in the zip. */
   interface Reader {
@@ -46,10 +46,10 @@ final class OsvZip {
    * @throws IOException with a one-line reason, if the zip is damaged or exceeds a limit
    */
   static void read(Path file, Predicate<String> isWanted, Reader reader) throws IOException {
-    if (Files.size(file) > (long) MOST_PACKED_MIB << 20) {
+    if (Files.size(file) > (long) MAX_PACKED_MIB << 20) {
       throw new IOException(
           "%s is larger than %d MiB: take the export for Maven alone"
-              .formatted(file, MOST_PACKED_MIB));
+              .formatted(file, MAX_PACKED_MIB));
     }
     // Entry names that are not flagged as UTF-8 may be in any code page, and ISO 8859-1 decodes
     // every byte.
@@ -69,16 +69,16 @@ final class OsvZip {
 
   /** Checks the number of entries and their declared sizes, before anything is unpacked. */
   private static void requireWithinLimits(Path file, ZipFile zip) throws IOException {
-    if (zip.size() > OsvFiles.MOST) {
+    if (zip.size() > OsvFiles.MAX_RECORDS) {
       throw new IOException(file + " has more than 100,000 files");
     } else if (zip.stream()
         .anyMatch(
-            entry -> entry.getSize() < 0 || entry.getSize() > (long) TextFile.MOST_MIB << 20)) {
+            entry -> entry.getSize() < 0 || entry.getSize() > (long) TextFile.MAX_MIB << 20)) {
       throw new IOException(
-          "%s has a file that is larger than %d MiB".formatted(file, TextFile.MOST_MIB));
-    } else if (zip.stream().mapToLong(ZipEntry::getSize).sum() > (long) MOST_UNPACKED_MIB << 20) {
+          "%s has a file that is larger than %d MiB".formatted(file, TextFile.MAX_MIB));
+    } else if (zip.stream().mapToLong(ZipEntry::getSize).sum() > (long) MAX_UNPACKED_MIB << 20) {
       throw new IOException(
-          "%s is larger than %d MiB when it is unpacked".formatted(file, MOST_UNPACKED_MIB));
+          "%s is larger than %d MiB when it is unpacked".formatted(file, MAX_UNPACKED_MIB));
     }
   }
 

@@ -20,7 +20,7 @@ final class Packages {
   private final Map<String, Set<String>> byUrl = new HashMap<>();
 
   /** The owners of package URLs that end with the wildcard {@code *}, by the prefix before it. */
-  private final Map<String, Set<String>> byBeginning = new HashMap<>();
+  private final Map<String, Set<String>> byPrefix = new HashMap<>();
 
   private final Map<OsvPackage, Set<String>> found = new HashMap<>();
   private final Set<String> named = new HashSet<>();
@@ -58,7 +58,7 @@ final class Packages {
 
   private void add(String id, List<String> urls) {
     for (var url : urls) {
-      (url.endsWith("*") ? byBeginning : byUrl)
+      (url.endsWith("*") ? byPrefix : byUrl)
           .computeIfAbsent(url.toLowerCase(Locale.ROOT).replace("*", ""), none -> new HashSet<>())
           .add(id);
     }
@@ -92,7 +92,7 @@ final class Packages {
     var owners = new HashSet<String>();
     for (var url : of.urls()) {
       owners.addAll(byUrl.getOrDefault(url, Set.of()));
-      byBeginning.entrySet().stream()
+      byPrefix.entrySet().stream()
           .filter(each -> url.startsWith(each.getKey()))
           .forEach(each -> owners.addAll(each.getValue()));
     }

@@ -17,7 +17,7 @@ final class ProductRecords {
 
   private final Map<String, OsvRecord> byId = new TreeMap<>();
   private final Set<OsvPackage> packages = new HashSet<>();
-  private boolean lacksSome;
+  private boolean isIncomplete;
 
   /** Adds a record. Of two records with the same id, the more recently modified record is kept. */
   void add(OsvRecord record) {
@@ -45,7 +45,7 @@ final class ProductRecords {
 
   /** Notes that records may be missing, so that no version of this product counts as unaffected. */
   void markIncomplete() {
-    lacksSome = true;
+    isIncomplete = true;
   }
 
   Advisories.OfProduct merged(String product, Instant now, Consumer<String> warnings) {
@@ -75,15 +75,15 @@ final class ProductRecords {
     if (!silent.isEmpty()) {
       warnings.accept(
           "No version of %s counts as unaffected, since these advisories do not say which releases they affect: %s"
-              .formatted(product, Few.of(silent)));
+              .formatted(product, ShortList.of(silent)));
     }
     if (!loose.isEmpty()) {
       warnings.accept(
           "These advisories of %s have an unclear bound, so the versions next to it count as unknown: %s"
-              .formatted(product, Few.of(loose)));
+              .formatted(product, ShortList.of(loose)));
     }
     return new Advisories.OfProduct(
-        all, lacksSome ? List.of(VersionRange.ALL) : VersionRange.joined(unclear));
+        all, isIncomplete ? List.of(VersionRange.ALL) : VersionRange.joined(unclear));
   }
 
   private List<Affected> ownEntries(OsvRecord of) {

@@ -6,7 +6,7 @@ import dev.usagetelemetry.version.PlacedVersion;
  * A product, component or library on a server, with the version that the server's message reports.
  *
  * @param version empty if the message has no version for this part, in which case the server may
- * not have the part at all
+ *     not have the part at all
  */
 public record RunningVersion(String id, String version) {
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 record Batch(List<StoredMessage> messages, Reply reply) {
 
   /** Leaves room for a batch from OpenTelemetry's Collector, which sends at 8,192 records. */
-  private static final int MOST = 10_000;
+  private static final int MAX_MESSAGES = 10_000;
 
   private static final String FOREIGN = "not a message of usage telemetry";
 
@@ -26,7 +26,7 @@ record Batch(List<StoredMessage> messages, Reply reply) {
    * not fix it.
    *
    * @param held accounts for the memory of the decompressed body, which is about as large as the
-   * parsed messages
+   *     parsed messages
    * @param leftOut receives the refusal of each invalid message, except a refusal that is thrown
    * @throws RefusedRequest if the request is unreadable or has only invalid messages
    */
@@ -38,7 +38,7 @@ record Batch(List<StoredMessage> messages, Reply reply) {
       Consumer<RefusedRequest> leftOut)
       throws RefusedRequest {
     var unpacked = Compression.unpack(post, bytes, held);
-    var json = JsonBody.withoutMark(unpacked);
+    var json = JsonBody.withoutByteOrderMark(unpacked);
     if (post.isProtobuf() && !JsonBody.beginsAsObject(json)) {
       return ofLogs(
           OtlpProtobuf.INSTANCE,
@@ -100,8 +100,9 @@ record Batch(List<StoredMessage> messages, Reply reply) {
         refused.add(bad);
       }
       held.add(grown);
-      if (messages.size() + refused.size() > MOST) {
-        throw new RefusedRequest(413, "more than %,d messages in one request".formatted(MOST));
+      if (messages.size() + refused.size() > MAX_MESSAGES) {
+        throw new RefusedRequest(
+            413, "more than %,d messages in one request".formatted(MAX_MESSAGES));
       }
     }
     if (messages.isEmpty() && !refused.isEmpty()) {

@@ -11,9 +11,9 @@ import java.util.zip.InflaterInputStream;
 final class Compression {
 
   /** The supported compressions, as a value for the header {@code Accept-Encoding}. */
-  static final String KNOWN = "gzip, deflate";
+  static final String SUPPORTED = "gzip, deflate";
 
-  private static final int PIECE = 64 * 1024;
+  private static final int BUFFER_BYTES = 64 * 1024;
 
   private Compression() {}
 
@@ -30,7 +30,7 @@ final class Compression {
     try {
       // Measure the size in a first pass, so that a small body that expands to gigabytes is refused
       // without taking memory.
-      var length = length(encoding, body, post.longestUnpacked());
+      var length = length(encoding, body, post.maxDecompressedBytes());
       held.add(length);
       var unpacked = new byte[length];
       try (var in = open(encoding, new ByteArrayInputStream(body))) {
@@ -42,15 +42,15 @@ final class Compression {
     }
   }
 
-  private static int length(String encoding, byte[] body, int longest)
+  private static int length(String encoding, byte[] body, int maxBytes)
       throws IOException, RefusedRequest {
     try (var in = open(encoding, new ByteArrayInputStream(body))) {
-      var piece = new byte[PIECE];
+      var buffer = new byte[BUFFER_BYTES];
       var length = 0;
-      for (var read = in.read(piece); read >= 0; read = in.read(piece)) {
+      for (var read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         length += read;
-        if (length > longest) {
-          throw new RefusedRequest(413, "longer than %,d bytes when unpacked".formatted(longest));
+        if (length > maxBytes) {
+          throw new RefusedRequest(413, "longer than %,d bytes when unpacked".formatted(maxBytes));
         }
       }
       return length;
@@ -63,7 +63,8 @@ final class Compression {
       case "gzip", "x-gzip" -> new GZIPInputStream(in);
       // OpenTelemetry's Collector uses the name "zlib" for deflate.
       case "deflate", "zlib" -> new InflaterInputStream(in);
-      default -> throw new RefusedRequest(415, "use one of these compressions, or none: " + KNOWN);
+      default ->
+          throw new RefusedRequest(415, "use one of these compressions, or none: " + SUPPORTED);
     };
   }
 }

@@ -4,7 +4,7 @@ package dev.usagetelemetry.collector.intake;
  * A value that was removed from a message before storing, because no schema allows it.
  *
  * @param field the field's name. It is untrusted text from the sender only for an unknown field,
- * and otherwise a name from a schema
+ *     and otherwise a name from a schema
  */
 record Dropped(Reason reason, String field) {
   /** The part of the value that no schema of the product allows. */

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  */
 final class EarlierVersions {
 
-  private static final int LETTERS_OF_A_COMMIT = 12;
-  private static final int LONGEST = 64;
+  private static final int COMMIT_LENGTH = 12;
+  private static final int MAX_LENGTH = 64;
 
   private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{13,40}");
 
@@ -30,10 +30,10 @@ final class EarlierVersions {
    */
   static Optional<String> shorten(String text, Predicate<String> fits) {
     if (COMMIT.matcher(text).matches()) {
-      return Optional.of(text.substring(0, LETTERS_OF_A_COMMIT)).filter(fits);
+      return Optional.of(text.substring(0, COMMIT_LENGTH)).filter(fits);
     }
     if (VERSION.matcher(text).matches()) {
-      for (var end = Math.min(text.length() - 1, LONGEST); end > 0; end--) {
+      for (var end = Math.min(text.length() - 1, MAX_LENGTH); end > 0; end--) {
         if ("-+_.~".indexOf(text.charAt(end)) >= 0 && fits.test(text.substring(0, end))) {
           return Optional.of(text.substring(0, end));
         }

@@ -6,13 +6,13 @@ import java.util.concurrent.atomic.AtomicLong;
 final class HeldBytes {
 
   /** The limit for the bodies of all requests in progress, both compressed and decompressed. */
-  private static final long MOST_TOGETHER = 64L * 1024 * 1024;
+  private static final long MAX_TOTAL_BYTES = 64L * 1024 * 1024;
 
-  private final AtomicLong together;
+  private final AtomicLong total;
   private final AtomicLong own = new AtomicLong();
 
-  HeldBytes(AtomicLong together) {
-    this.together = together;
+  HeldBytes(AtomicLong total) {
+    this.total = total;
   }
 
   /**
@@ -22,13 +22,13 @@ final class HeldBytes {
    */
   void add(long bytes) throws RefusedRequest {
     own.addAndGet(bytes);
-    if (together.addAndGet(bytes) > MOST_TOGETHER) {
+    if (total.addAndGet(bytes) > MAX_TOTAL_BYTES) {
       throw RefusedRequest.tooBusy();
     }
   }
 
   /** Subtracts all of this request's bytes from the shared total. */
   void release() {
-    together.addAndGet(-own.getAndSet(0));
+    total.addAndGet(-own.getAndSet(0));
   }
 }

@@ -27,13 +27,13 @@ public final class Intake {
    * The limit for requests in progress. At 1,000 messages a second, a request waits for at most two
    * seconds.
    */
-  private static final int MOST_AT_A_TIME = 2_000;
+  private static final int MAX_CONCURRENT_REQUESTS = 2_000;
 
   /**
    * The number of a batch's messages that are queued at once. A whole batch may exceed the store's
    * queue.
    */
-  private static final int PORTION = 500;
+  private static final int CHUNK_SIZE = 500;
 
   /**
    * The size of the worker pool. It is at least four, because each request blocks a worker for some
@@ -42,45 +42,45 @@ public final class Intake {
   private static final int WORKERS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
   /** How long a request may take to be parsed and stored. The sender has given up by then. */
-  private static final long PATIENCE_SECONDS = 15;
+  private static final long STORE_TIMEOUT_SECONDS = 15;
 
   /**
    * How often the counts of refused messages are stored. They are batched so that a flood of
    * refusals cannot fill the disk.
    */
-  private static final long REFUSALS_MILLIS = 10_000;
+  private static final long REFUSAL_FLUSH_INTERVAL_MILLIS = 10_000;
 
-  private final Vertx engine;
+  private final Vertx vertx;
   private final WorkerExecutor workers;
-  private final AddressBudget budget;
-  private final Senders senders;
+  private final RateLimiter rateLimiter;
+  private final SenderAddresses senders;
   private final Supplier<MessageReader> reader;
   private final Destination store;
   private final MessageCounts counts;
   private final Refusals refusals;
   private final Supplier<NoticeReplies> notices;
-  private final AtomicInteger atWork = new AtomicInteger();
-  private final AtomicLong bytesAtWork = new AtomicLong();
+  private final AtomicInteger requestsInProgress = new AtomicInteger();
+  private final AtomicLong bytesInProgress = new AtomicLong();
 
   /**
    * Creates the intake and its worker pool.
    *
-   * @param mostInAMinute the number of requests allowed for each address, or 0 for no limit
+   * @param maxPerMinute the number of requests allowed for each address, or 0 for no limit
    * @param proxies the trusted proxies, whose forwarding headers give the sender's address
    */
   public Intake(
-      Vertx engine,
-      int mostInAMinute,
+      Vertx vertx,
+      int maxPerMinute,
       Networks proxies,
       Supplier<MessageReader> reader,
       Destination store,
       MeterRegistry metrics,
       Supplier<NoticeReplies> notices) {
-    reader.get().prepare();
-    this.engine = engine;
-    this.workers = engine.createSharedWorkerExecutor("intake", WORKERS);
-    this.budget = new AddressBudget(mostInAMinute, Clock.systemUTC());
-    this.senders = new Senders(proxies);
+    reader.get().warmUp();
+    this.vertx = vertx;
+    this.workers = vertx.createSharedWorkerExecutor("intake", WORKERS);
+    this.rateLimiter = new RateLimiter(maxPerMinute, Clock.systemUTC());
+    this.senders = new SenderAddresses(proxies);
     this.reader = reader;
     this.store = store;
     this.counts = new MessageCounts(metrics);
@@ -91,7 +91,7 @@ public final class Intake {
       refusals.expect(product);
       counts.expect(product);
     }
-    engine.setPeriodic(REFUSALS_MILLIS, now -> engine.executeBlocking(refusals::store));
+    vertx.setPeriodic(REFUSAL_FLUSH_INTERVAL_MILLIS, now -> vertx.executeBlocking(refusals::store));
   }
 
   /** Stores the pending counts of refused messages. Call this at shutdown, after the last reply. */
@@ -115,8 +115,8 @@ public final class Intake {
   }
 
   /** Counts a POST without a valid sender token as refused, and returns its error reply. */
-  public Reply refuseStranger(Post post, RefusedRequest refused) {
-    refusals.countStranger(post, refused);
+  public Reply refuseUnauthorized(Post post, RefusedRequest refused) {
+    refusals.countUnauthorized(post, refused);
     return failed(post, refused);
   }
 
@@ -128,18 +128,18 @@ public final class Intake {
 
   private Future<Reply> admit(HttpServerRequest request, Post post) {
     var sender = senders.address(request.remoteAddress().hostAddress(), request.headers());
-    if (!budget.allows(sender)) {
+    if (!rateLimiter.allows(sender)) {
       return Future.failedFuture(new RefusedRequest(429, "too many messages per minute"));
-    } else if (atWork.get() >= MOST_AT_A_TIME) {
+    } else if (requestsInProgress.get() >= MAX_CONCURRENT_REQUESTS) {
       return Future.failedFuture(RefusedRequest.tooBusy());
     }
-    atWork.incrementAndGet();
-    var held = new HeldBytes(bytesAtWork);
-    return MessageBody.of(request, engine, post.longest(), held)
+    requestsInProgress.incrementAndGet();
+    var held = new HeldBytes(bytesInProgress);
+    return MessageBody.of(request, vertx, post.maxBytes(), held)
         .compose(body -> store(post, body, held))
         .eventually(
             () -> {
-              atWork.decrementAndGet();
+              requestsInProgress.decrementAndGet();
               return Future.succeededFuture();
             });
   }
@@ -149,7 +149,7 @@ public final class Intake {
         .executeBlocking(() -> store(read(post, body, held), 0), false)
         .compose(stored -> stored)
         .onComplete(done -> held.release())
-        .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        .timeout(STORE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private Batch read(Post post, Buffer body, HeldBytes held) throws RefusedRequest {
@@ -164,20 +164,20 @@ public final class Intake {
    */
   private Future<Reply> store(Batch batch, int from) throws NotStored {
     var messages = batch.messages();
-    var end = Math.min(from + PORTION, messages.size());
+    var end = Math.min(from + CHUNK_SIZE, messages.size());
     var stored = new ArrayList<CompletableFuture<?>>();
     for (var message : messages.subList(from, end)) {
       var product = message.product();
       stored.add(store.store(message).thenRun(() -> counts.count(product)).toCompletableFuture());
     }
-    var portion =
+    var chunk =
         Future.fromCompletionStage(
             CompletableFuture.allOf(stored.toArray(CompletableFuture<?>[]::new)),
-            engine.getOrCreateContext());
+            vertx.getOrCreateContext());
     if (end == messages.size()) {
-      return portion.map(batch.reply());
+      return chunk.map(batch.reply());
     }
-    return portion
+    return chunk
         .compose(done -> workers.executeBlocking(() -> store(batch, end), false))
         .compose(rest -> rest);
   }

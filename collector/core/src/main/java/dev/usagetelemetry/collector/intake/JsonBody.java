@@ -23,28 +23,28 @@ final class JsonBody {
    * The nesting limit for a whole request. OTLP's JSON takes four levels for each level of a
    * message, and eight around it.
    */
-  private static final int DEEPEST_ENVELOPE = 40;
+  private static final int MAX_REQUEST_DEPTH = 40;
 
-  private static final int DEEPEST = 8;
-  private static final String TOO_DEEP = "more than %d levels deep".formatted(DEEPEST);
-  private static final int LONGEST_NUMBER = 40;
-  private static final int LONGEST_TEXT = 1024;
-  private static final int LONGEST_NAME = 256;
+  private static final int MAX_MESSAGE_DEPTH = 8;
+  private static final String TOO_DEEP = "more than %d levels deep".formatted(MAX_MESSAGE_DEPTH);
+  private static final int MAX_NUMBER_DIGITS = 40;
+  private static final int MAX_STRING_LENGTH = 1024;
+  private static final int MAX_NAME_LENGTH = 256;
 
   private static final String TOO_LONG_NAME =
-      "a field's name has more than %,d letters".formatted(LONGEST_NAME);
+      "a field's name has more than %,d letters".formatted(MAX_NAME_LENGTH);
 
   /**
    * The size limit for JSON that is parsed at once. Only an OTLP request may be larger, and it is
    * parsed one record at a time.
    */
-  static final int LONGEST = 4 * 1024 * 1024;
+  static final int MAX_BYTES = 4 * 1024 * 1024;
 
   /**
    * Bounds the memory of the parsed tree. A batch of 1,000 ordinary messages has 150,000 JSON
    * tokens.
    */
-  private static final int MOST_TOKENS = 500_000;
+  private static final int MAX_TOKENS = 500_000;
 
   /** Notepad and other editors put these bytes at the start of a UTF-8 file. */
   private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(UTF_8);
@@ -59,10 +59,10 @@ final class JsonBody {
               JsonFactory.builder()
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
-                          .maxNestingDepth(DEEPEST_ENVELOPE)
-                          .maxNumberLength(LONGEST_NUMBER)
-                          .maxTokenCount(MOST_TOKENS)
-                          .maxNameLength(LONGEST_NAME)
+                          .maxNestingDepth(MAX_REQUEST_DEPTH)
+                          .maxNumberLength(MAX_NUMBER_DIGITS)
+                          .maxTokenCount(MAX_TOKENS)
+                          .maxNameLength(MAX_NAME_LENGTH)
                           .build())
                   .build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -72,10 +72,10 @@ final class JsonBody {
   private JsonBody() {}
 
   static JsonNode parse(byte[] body) throws RefusedRequest {
-    if (body.length > LONGEST) {
-      throw RefusedRequest.tooLong(LONGEST);
+    if (body.length > MAX_BYTES) {
+      throw RefusedRequest.tooLong(MAX_BYTES);
     }
-    var json = withoutMark(body);
+    var json = withoutByteOrderMark(body);
     try {
       // Decode as UTF-8 here, because Jackson would also detect and accept UTF-16.
       var bytes = ByteBuffer.wrap(body, json.offset(), json.length());
@@ -89,7 +89,7 @@ final class JsonBody {
     }
   }
 
-  static Slice withoutMark(byte[] body) {
+  static Slice withoutByteOrderMark(byte[] body) {
     var mark = BYTE_ORDER_MARK.length;
     var hasMark = body.length >= mark && Arrays.equals(body, 0, mark, BYTE_ORDER_MARK, 0, mark);
     return hasMark ? new Slice(body, mark, body.length - mark) : new Slice(body, 0, body.length);
@@ -123,9 +123,9 @@ final class JsonBody {
     if (words.contains("nesting")) {
       return TOO_DEEP;
     } else if (words.contains("Number")) {
-      return "a number has more than %d digits".formatted(LONGEST_NUMBER);
+      return "a number has more than %d digits".formatted(MAX_NUMBER_DIGITS);
     } else if (words.contains("Token")) {
-      return "more than %,d names, values and brackets".formatted(MOST_TOKENS);
+      return "more than %,d names, values and brackets".formatted(MAX_TOKENS);
     }
     return TOO_LONG_NAME;
   }
@@ -135,19 +135,19 @@ final class JsonBody {
    * those of the whole request.
    */
   static void requireSmall(JsonNode message) throws RefusedRequest {
-    if (depth(message) > DEEPEST) {
+    if (depth(message) > MAX_MESSAGE_DEPTH) {
       throw new RefusedRequest(BAD_REQUEST, TOO_DEEP);
     }
     requireShortTexts(message);
   }
 
   private static void requireShortTexts(JsonNode value) throws RefusedRequest {
-    if (value.isString() && value.stringValue().length() > LONGEST_TEXT) {
+    if (value.isString() && value.stringValue().length() > MAX_STRING_LENGTH) {
       throw new RefusedRequest(
-          BAD_REQUEST, "a text has more than %,d letters".formatted(LONGEST_TEXT));
+          BAD_REQUEST, "a text has more than %,d letters".formatted(MAX_STRING_LENGTH));
     }
     for (var name : value.propertyNames()) {
-      if (name.length() > LONGEST_NAME) {
+      if (name.length() > MAX_NAME_LENGTH) {
         throw new RefusedRequest(BAD_REQUEST, TOO_LONG_NAME);
       }
     }

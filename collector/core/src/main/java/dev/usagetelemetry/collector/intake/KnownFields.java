@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.intake;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usagetelemetry.collector.schema.Allowed;
+import dev.usagetelemetry.collector.schema.AllowedValues;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class KnownFields {
         .anyMatch(each -> VERSION.matcher(each.stringValue("")).lookingAt());
   }
 
-  private void keepKeys(ObjectNode object, Allowed allowed, String path) {
+  private void keepKeys(ObjectNode object, AllowedValues allowed, String path) {
     var sent = List.copyOf(object.propertyNames());
     var hasLostAToken = false;
     for (var key : sent) {
@@ -90,16 +90,16 @@ final class KnownFields {
     }
   }
 
-  private static boolean isList(Allowed allowed) {
+  private static boolean isList(AllowedValues allowed) {
     return allowed.keys().stream().anyMatch(KnownFields::isToken);
   }
 
-  private static boolean fits(JsonNode value, Allowed allowed) {
+  private static boolean fits(JsonNode value, AllowedValues allowed) {
     // Check isPlain first, so that the schema validator never computes with a huge number.
     return PlainValues.isPlain(value) && allowed.accepts(value);
   }
 
-  private boolean keepsAPart(ObjectNode parent, String key, Allowed allowed, String name) {
+  private boolean keepsAPart(ObjectNode parent, String key, AllowedValues allowed, String name) {
     var value = parent.get(key);
     if (value instanceof ObjectNode object && allowed.hasKeys()) {
       keepKeys(object, allowed, name);
@@ -119,7 +119,7 @@ final class KnownFields {
     return shorter.isPresent();
   }
 
-  private static void keepEntries(ObjectNode map, Allowed allowed) {
+  private static void keepEntries(ObjectNode map, AllowedValues allowed) {
     for (var key : List.copyOf(map.propertyNames())) {
       if (fits(NODES.objectNode().set(key, map.get(key)), allowed)) {
         continue;
@@ -137,7 +137,7 @@ final class KnownFields {
    * after a token was dropped from this tally: a missing token then no longer means "none", because
    * a later schema may list the dropped token.
    */
-  private static void markUnsent(ObjectNode tally, Allowed allowed, Set<String> sent) {
+  private static void markUnsent(ObjectNode tally, AllowedValues allowed, Set<String> sent) {
     var zero = NODES.numberNode(0);
     for (var token : allowed.keys()) {
       if (!sent.contains(token) && isToken(token)) {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * logs it at most once an hour for each product and reason.
  */
 final class LossLog {
-  private static final Duration BETWEEN = Duration.ofHours(1);
+  private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
   private record Series(String product, String reason) {}
 
@@ -73,10 +73,10 @@ final class LossLog {
     var now = clock.instant();
     var until = quietUntil.getOrDefault(series, now);
     // The second condition keeps a clock that was set back from extending the quiet hour.
-    if (now.isBefore(until) && !now.plus(BETWEEN).isBefore(until)) {
+    if (now.isBefore(until) && !now.plus(LOG_INTERVAL).isBefore(until)) {
       return false;
     }
-    quietUntil.put(series, now.plus(BETWEEN));
+    quietUntil.put(series, now.plus(LOG_INTERVAL));
     return true;
   }
 }

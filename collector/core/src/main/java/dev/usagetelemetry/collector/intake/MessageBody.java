@@ -18,52 +18,52 @@ final class MessageBody {
    * The size limit for a body, enough for the message of a cluster of 10,000 nodes. An ordinary
    * message has about 1,000 bytes.
    */
-  static final int LONGEST = 512 * 1024;
+  static final int MAX_BYTES = 512 * 1024;
 
   /** How long the body may take to arrive. An agent gives up after the same time. */
-  private static final long PATIENCE_MILLIS = 10_000;
+  private static final long TIMEOUT_MILLIS = 10_000;
 
   private final HttpServerRequest request;
-  private final int longest;
+  private final int maxBytes;
   private final HeldBytes held;
   private final Promise<Buffer> whole = Promise.promise();
   private Buffer received = Buffer.buffer();
 
-  private MessageBody(HttpServerRequest request, int longest, HeldBytes held) {
+  private MessageBody(HttpServerRequest request, int maxBytes, HeldBytes held) {
     this.request = request;
-    this.longest = longest;
+    this.maxBytes = maxBytes;
     this.held = held;
   }
 
   /**
    * Returns a future for the complete body, which fails with a {@link RefusedRequest} past a limit.
    *
-   * @param longest the size limit in bytes
+   * @param maxBytes the size limit in bytes
    * @param held accounts for the body's memory. If the future succeeds, the caller must release it
    */
-  static Future<Buffer> of(HttpServerRequest request, Vertx engine, int longest, HeldBytes held) {
-    var body = new MessageBody(request, longest, held);
+  static Future<Buffer> of(HttpServerRequest request, Vertx vertx, int maxBytes, HeldBytes held) {
+    var body = new MessageBody(request, maxBytes, held);
     var timer =
-        engine.setTimer(
-            PATIENCE_MILLIS,
+        vertx.setTimer(
+            TIMEOUT_MILLIS,
             late -> {
               body.refuse(new RefusedRequest(408, "the message took too long to arrive"));
               // Abort the request a second later, when the reply has been written.
-              engine.setTimer(1_000, answered -> body.stop());
+              vertx.setTimer(1_000, answered -> body.stop());
             });
     request.handler(body::add);
     request.exceptionHandler(
         gone -> {
-          engine.cancelTimer(timer);
+          vertx.cancelTimer(timer);
           body.refuse(gone);
         });
     request.endHandler(
         end -> {
-          engine.cancelTimer(timer);
+          vertx.cancelTimer(timer);
           body.whole.tryComplete(body.received);
         });
-    if (length(request) > longest) {
-      body.refuse(RefusedRequest.tooLong(longest));
+    if (length(request) > maxBytes) {
+      body.refuse(RefusedRequest.tooLong(maxBytes));
     } else if (request.headers().contains(HttpHeaders.EXPECT, HttpHeaders.CONTINUE, true)) {
       request.response().writeContinue();
     }
@@ -73,8 +73,8 @@ final class MessageBody {
   private void add(Buffer part) {
     if (whole.future().isComplete()) {
       return;
-    } else if (received.length() + part.length() > longest) {
-      refuse(RefusedRequest.tooLong(longest));
+    } else if (received.length() + part.length() > maxBytes) {
+      refuse(RefusedRequest.tooLong(maxBytes));
       return;
     }
     try {

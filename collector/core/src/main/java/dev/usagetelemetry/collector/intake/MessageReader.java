@@ -54,7 +54,7 @@ public final class MessageReader {
    * Warms up by reading a synthetic message, because the first read loads classes, which takes
    * seconds on a busy machine.
    */
-  void prepare() {
+  void warmUp() {
     for (var product : products.all().stream().limit(1).toList()) {
       try {
         var body =
@@ -126,8 +126,8 @@ public final class MessageReader {
     }
 
     var text = message.toString();
-    if (text.length() > MessageBody.LONGEST) {
-      throw RefusedRequest.tooLong(MessageBody.LONGEST);
+    if (text.length() > MessageBody.MAX_BYTES) {
+      throw RefusedRequest.tooLong(MessageBody.MAX_BYTES);
     }
     dropped.stream()
         .filter(

@@ -22,7 +22,7 @@ public final class NoticeReplies {
    * The length of OTLP's reply to a full success: an empty object, to which the notices may be
    * added as keys. A longer reply reports rejected records, and must not be replaced.
    */
-  private static final int LONGEST_EMPTY = "{}".length();
+  private static final int EMPTY_REPLY_LENGTH = "{}".length();
 
   private final NoticeDocuments documents;
 
@@ -44,7 +44,7 @@ public final class NoticeReplies {
         post.asksForNotices()
             && !post.isProtobuf()
             && batch.messages().size() == 1
-            && batch.reply().body().length() <= LONGEST_EMPTY;
+            && batch.reply().body().length() <= EMPTY_REPLY_LENGTH;
     return isOfAnAgent ? about(batch.messages().get(0)).orElse(batch.reply()) : batch.reply();
   }
 

@@ -29,7 +29,7 @@ sealed interface OtlpEncoding permits OtlpJson, OtlpProtobuf {
    *
    * @param event the event name, or an empty string
    * @param body the record's body as plain JSON, with null for types of value that the agent never
-   * sends
+   *     sends
    */
   record LogEntry(String event, Optional<String> uid, JsonNode body) {}
 

@@ -30,7 +30,7 @@ final class OtlpJson implements OtlpEncoding {
   /**
    * The nesting limit while JSON is only skipped over, because even then each level takes memory.
    */
-  private static final int DEEPEST = 1_000;
+  private static final int MAX_DEPTH = 1_000;
 
   /**
    * Creates the parsers that cut a request into slices. They read only UTF-8, the only encoding for
@@ -39,7 +39,7 @@ final class OtlpJson implements OtlpEncoding {
   private static final JsonFactory SKIPPING =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CHARSET_DETECTION)
-          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
           .build();
 
   private OtlpJson() {}
@@ -71,7 +71,7 @@ final class OtlpJson implements OtlpEncoding {
       }
     } catch (StreamConstraintsException tooMuch) {
       throw new RefusedRequest(
-          400, "more than %,d levels deep, or a huge name or number".formatted(DEEPEST));
+          400, "more than %,d levels deep, or a huge name or number".formatted(MAX_DEPTH));
     } catch (JacksonException malformed) {
       throw JsonBody.notJson(malformed);
     }
@@ -164,14 +164,14 @@ final class OtlpJson implements OtlpEncoding {
 
   @Override
   public Reply success(int rejected, String reason) {
-    var answer = NODES.objectNode();
+    var response = NODES.objectNode();
     if (rejected > 0) {
-      answer
+      response
           .putObject("partialSuccess")
           .put("rejectedLogRecords", String.valueOf(rejected))
           .put("errorMessage", reason);
     }
-    return Reply.document(200, TYPE, answer.toString());
+    return Reply.document(200, TYPE, response.toString());
   }
 
   @Override

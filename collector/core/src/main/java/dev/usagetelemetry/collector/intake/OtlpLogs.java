@@ -17,13 +17,13 @@ final class OtlpLogs {
    * The limit for a request's resources, scopes and records together. A relay's batch has about
    * 8,192 records.
    */
-  private static final int MOST_PARTS = 100_000;
+  private static final int MAX_PARTS = 100_000;
 
   /**
    * The size limit for one resource, scope or record. The largest message is smaller, even in
    * OTLP's JSON.
    */
-  private static final int LONGEST_PART = 1024 * 1024;
+  private static final int MAX_PART_BYTES = 1024 * 1024;
 
   private final OtlpEncoding encoding;
   private final @Nullable String key;
@@ -69,9 +69,9 @@ final class OtlpLogs {
         owner,
         field,
         value -> {
-          if (++parts > MOST_PARTS) {
+          if (++parts > MAX_PARTS) {
             throw new RefusedRequest(
-                413, "more than %,d resources, scopes and records".formatted(MOST_PARTS));
+                413, "more than %,d resources, scopes and records".formatted(MAX_PARTS));
           }
           values.add(value);
         });
@@ -88,15 +88,15 @@ final class OtlpLogs {
    */
   private static String name(List<Slice> given, NameReader reader) {
     try {
-      return given.isEmpty() ? "" : reader.read(small(given.get(0)));
+      return given.isEmpty() ? "" : reader.read(requireWithinLimit(given.get(0)));
     } catch (RefusedRequest unreadable) {
       return "";
     }
   }
 
-  private static Slice small(Slice part) throws RefusedRequest {
-    if (part.length() > LONGEST_PART) {
-      throw new RefusedRequest(413, "a record is longer than %,d bytes".formatted(LONGEST_PART));
+  private static Slice requireWithinLimit(Slice part) throws RefusedRequest {
+    if (part.length() > MAX_PART_BYTES) {
+      throw new RefusedRequest(413, "a record is longer than %,d bytes".formatted(MAX_PART_BYTES));
     }
     return part;
   }
@@ -105,7 +105,7 @@ final class OtlpLogs {
       throws RefusedRequest {
     LogEntry entry;
     try {
-      entry = encoding.entry(small(logRecord), "log.record.uid");
+      entry = encoding.entry(requireWithinLimit(logRecord), "log.record.uid");
     } catch (RefusedRequest unreadable) {
       if (scope.equals(SCOPE)) {
         throw unreadable;

@@ -126,18 +126,18 @@ final class OtlpProtobuf implements OtlpEncoding {
 
   @Override
   public Reply success(int rejected, String reason) {
-    var answer = ExportLogsServiceResponse.newBuilder();
+    var response = ExportLogsServiceResponse.newBuilder();
     if (rejected > 0) {
-      answer.getPartialSuccessBuilder().setRejectedLogRecords(rejected).setErrorMessage(reason);
+      response.getPartialSuccessBuilder().setRejectedLogRecords(rejected).setErrorMessage(reason);
     }
-    return Reply.document(200, TYPE, answer.build().toByteArray());
+    return Reply.document(200, TYPE, response.build().toByteArray());
   }
 
   @Override
   public Reply failure(int status, String reason) {
     var message =
         UnknownFieldSet.Field.newBuilder().addLengthDelimited(ByteString.copyFromUtf8(reason));
-    var answer = UnknownFieldSet.newBuilder().addField(MESSAGE_OF_STATUS, message.build());
-    return Reply.document(status, TYPE, answer.build().toByteArray());
+    var response = UnknownFieldSet.newBuilder().addField(MESSAGE_OF_STATUS, message.build());
+    return Reply.document(status, TYPE, response.build().toByteArray());
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param product the product id in the path, or an empty string
  * @param isAtLogsPath whether the path ends with {@code /v1/logs}, as with OpenTelemetry's
- * exporters
+ *     exporters
  * @param named the product id in the header, or an empty string
  * @param encoding the {@code Content-Encoding}
  * @param type the {@code Content-Type}
@@ -35,7 +35,7 @@ public record Post(
    * The size limit for an OTLP request, compressed or not. OpenTelemetry's Collector has the same
    * limit.
    */
-  private static final int LONGEST_OTLP = 20 * 1024 * 1024;
+  private static final int MAX_OTLP_BYTES = 20 * 1024 * 1024;
 
   public static Post of(String product, boolean isAtLogsPath, MultiMap headers) {
     var key = headers.contains("ce-id") ? headers.get("ce-id") : headers.get("Idempotency-Key");
@@ -71,15 +71,15 @@ public record Post(
   }
 
   /** Returns the size limit for this request's body as it is sent, before decompression. */
-  int longest() {
-    return otlp().isPresent() ? LONGEST_OTLP : MessageBody.LONGEST;
+  int maxBytes() {
+    return otlp().isPresent() ? MAX_OTLP_BYTES : MessageBody.MAX_BYTES;
   }
 
   /**
    * Returns the size limit for the decompressed body. It is higher than the limit for one message,
    * because a relay puts the messages of many servers into one request.
    */
-  int longestUnpacked() {
-    return otlp().isPresent() ? LONGEST_OTLP : JsonBody.LONGEST;
+  int maxDecompressedBytes() {
+    return otlp().isPresent() ? MAX_OTLP_BYTES : JsonBody.MAX_BYTES;
   }
 }

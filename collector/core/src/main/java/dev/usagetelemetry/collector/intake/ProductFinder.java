@@ -31,7 +31,7 @@ final class ProductFinder {
    * How many fields a schema must lack before a message counts as another product's. One is not
    * enough, because a vendor may have added a field to its copy of a profile.
    */
-  private static final int FOREIGN_FIELDS = 2;
+  private static final int MIN_FOREIGN_FIELDS = 2;
 
   private final Products products;
   private final Products known;
@@ -48,7 +48,7 @@ final class ProductFinder {
    *
    * @param inPath the product id in the URL, or an empty string
    * @param inHeader the product id in the header, or an empty string, as from agents up to
-   * 1.0.0-rc.2
+   *     1.0.0-rc.2
    * @throws RefusedRequest if the product is unknown, or is not the product in the path
    */
   Product find(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
@@ -112,7 +112,7 @@ final class ProductFinder {
    */
   private boolean hasFieldsOfAnother(Product product, JsonNode message) {
     var fields = OwnFields.of(message);
-    return fields.missingIn(product) >= FOREIGN_FIELDS
+    return fields.missingIn(product) >= MIN_FOREIGN_FIELDS
         && product.profile().isPresent()
         && known.all().stream()
             .anyMatch(other -> fields.areAllIn(other) && !profile(other).equals(profile(product)));

@@ -82,7 +82,7 @@ final class Refusals {
    * Counts a POST without a valid sender token. This count is not stored, so that an unauthorized
    * sender cannot change the page.
    */
-  void countStranger(Post post, RefusedRequest refused) {
+  void countUnauthorized(Post post, RefusedRequest refused) {
     count(post, refused, Reason.UNAUTHORIZED);
   }
 

@@ -66,8 +66,8 @@ public final class RefusedRequest extends Exception {
         null);
   }
 
-  static RefusedRequest tooLong(int longest) {
-    return new RefusedRequest(413, "longer than %,d bytes".formatted(longest));
+  static RefusedRequest tooLong(int maxBytes) {
+    return new RefusedRequest(413, "longer than %,d bytes".formatted(maxBytes));
   }
 
   static RefusedRequest tooBusy() {

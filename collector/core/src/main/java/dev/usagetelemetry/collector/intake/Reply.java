@@ -21,7 +21,7 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
   private static final String TEXT = "text/plain; charset=utf-8";
 
   /** The statuses after which the sender may retry. */
-  private static final Set<Integer> LATER = Set.of(408, 429, 503);
+  private static final Set<Integer> RETRYABLE_STATUSES = Set.of(408, 429, 503);
 
   /** Returns a plain-text reply of one line, such as the reason for a refusal. */
   public static Reply text(int status, String line) {
@@ -32,9 +32,9 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
   /** Adds {@code Retry-After} or {@code Accept-Encoding} if the status calls for that header. */
   private Reply withAdvice(RetryDelay delay) {
     if (status == 415) {
-      return with("Accept-Encoding", Compression.KNOWN);
+      return with("Accept-Encoding", Compression.SUPPORTED);
     }
-    return LATER.contains(status) ? with("Retry-After", delay.seconds()) : this;
+    return RETRYABLE_STATUSES.contains(status) ? with("Retry-After", delay.seconds()) : this;
   }
 
   public static Reply notAllowed(String methods) {

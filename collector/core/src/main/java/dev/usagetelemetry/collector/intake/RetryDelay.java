@@ -18,15 +18,15 @@ enum RetryDelay {
    */
   RELAY(60);
 
-  private static final int SHORTEST = 20;
+  private static final int MIN_SECONDS = 20;
 
-  private final int longest;
+  private final int maxSeconds;
 
-  RetryDelay(int longest) {
-    this.longest = longest;
+  RetryDelay(int maxSeconds) {
+    this.maxSeconds = maxSeconds;
   }
 
   String seconds() {
-    return String.valueOf(ThreadLocalRandom.current().nextInt(SHORTEST, longest + 1));
+    return String.valueOf(ThreadLocalRandom.current().nextInt(MIN_SECONDS, maxSeconds + 1));
   }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class UnknownFields {
 
-  private static final int MOST = 100;
+  private static final int MAX_NAMES = 100;
   private static final String WORD = "[a-z0-9-]+(\\.[A-Za-z][A-Za-z0-9]{0,39})+";
 
   private final MeterRegistry registry;
@@ -29,8 +29,8 @@ public final class UnknownFields {
   void count(String product, Dropped dropped) {
     losses.count(product, dropped.reason(), () -> line(product, dropped));
     var name = product + "." + dropped.field();
-    var told = name.matches(WORD) && isAmongTheFirst(name) ? name : "other";
-    registry.counter("telemetry.fields.dropped", "field", told).increment();
+    var tag = name.matches(WORD) && isAmongTheFirst(name) ? name : "other";
+    registry.counter("telemetry.fields.dropped", "field", tag).increment();
   }
 
   private static String line(String product, Dropped dropped) {
@@ -46,6 +46,6 @@ public final class UnknownFields {
 
   private boolean isAmongTheFirst(String name) {
     return names.containsKey(name)
-        || (names.size() < MOST && names.putIfAbsent(name, true) == null);
+        || (names.size() < MAX_NAMES && names.putIfAbsent(name, true) == null);
   }
 }

@@ -31,9 +31,9 @@ public final class NoticeDocuments {
   public static final NoticeDocuments NONE = new NoticeDocuments();
 
   /** The size limit for a response. The agent discards a response of more than 256 KiB. */
-  private static final int ROOM = 258_000;
+  private static final int MAX_BYTES = 258_000;
 
-  private static final int MOST_COMPONENTS = 30;
+  private static final int MAX_COMPONENTS = 30;
 
   /**
    * The notices of each product, component and library as a JSON object, by id. They are kept as
@@ -138,7 +138,7 @@ public final class NoticeDocuments {
         Stream.concat(libraries.getOrDefault(product, List.of()).stream(), components.stream())
             .filter(id -> byId.containsKey(id) && !id.equals(product))
             .distinct()
-            .limit(MOST_COMPONENTS)
+            .limit(MAX_COMPONENTS)
             .toList();
     if (known.isEmpty()) {
       return Optional.ofNullable(byId.get(product)).map(text -> text + "\n");
@@ -149,7 +149,7 @@ public final class NoticeDocuments {
     for (var id : known) {
       var text = ofComponent(id, product);
       answer.add(
-          answer.length() + text.length() <= ROOM
+          answer.length() + text.length() <= MAX_BYTES
               ? text
               : named(profiles.getOrDefault(id, id)).put("incomplete", true).toString());
     }

@@ -21,18 +21,18 @@ final class NoticeWriter {
    * The size limit for the release lines in a notice. The limits of all parts must add up to less
    * than 256 KiB, because the agent discards a larger response.
    */
-  private static final int ROOM_FOR_LINES = 50_000;
+  private static final int MAX_LINES_BYTES = 50_000;
 
-  private static final int ROOM_FOR_ADVISORIES = 200_000;
+  private static final int MAX_ADVISORIES_BYTES = 200_000;
 
-  private static final int ROOM_WITH_PACKAGES = 100_000;
-  private static final int ROOM_FOR_UNCLEAR = 5_000;
+  private static final int MAX_BYTES_WITH_PACKAGES = 100_000;
+  private static final int MAX_UNCLEAR_BYTES = 5_000;
 
   /**
    * Limits the packages listed for an advisory, because Kafka's have a package for each Scala
    * version.
    */
-  private static final int MOST_PACKAGES = 3;
+  private static final int MAX_PACKAGES = 3;
 
   /**
    * Matches the advisory ids that the agent will print. Other ids are left out, because they could
@@ -56,7 +56,7 @@ final class NoticeWriter {
     var versions = catalog.versions();
     if (versions != null) {
       var lines = versions.lines(id, today).stream().map(NoticeWriter::line).toList();
-      if (!lines.isEmpty() && !fill(document.putArray("lines"), lines, ROOM_FOR_LINES)) {
+      if (!lines.isEmpty() && !fill(document.putArray("lines"), lines, MAX_LINES_BYTES)) {
         warnings.accept("The notices of " + id + " have only its newest versions");
       }
       versions
@@ -70,10 +70,10 @@ final class NoticeWriter {
     var all = advisories.stream().map(NoticeWriter::advisory).toList();
     // In a long list, drop the package names, so that they do not crowd out an advisory or a
     // component.
-    if (all.toString().length() > ROOM_WITH_PACKAGES) {
+    if (all.toString().length() > MAX_BYTES_WITH_PACKAGES) {
       all.forEach(each -> each.remove("packages"));
     }
-    var fits = fill(document.putArray("advisories"), all, ROOM_FOR_ADVISORIES);
+    var fits = fill(document.putArray("advisories"), all, MAX_ADVISORIES_BYTES);
     if (!fits) {
       warnings.accept("The notices of " + id + " have only its most severe advisories");
     }
@@ -93,15 +93,15 @@ final class NoticeWriter {
             && fill(
                 document.putArray("unclear"),
                 ranges.stream().map(NoticeWriter::range).toList(),
-                ROOM_FOR_UNCLEAR));
+                MAX_UNCLEAR_BYTES));
   }
 
   /**
-   * Adds entries in order until their JSON would exceed {@code room} characters, and returns
+   * Adds entries in order until their JSON would exceed {@code maxBytes} characters, and returns
    * whether all fit.
    */
-  private static boolean fill(ArrayNode array, List<ObjectNode> entries, int room) {
-    var left = room;
+  private static boolean fill(ArrayNode array, List<ObjectNode> entries, int maxBytes) {
+    var left = maxBytes;
     for (var entry : entries) {
       left -= entry.toString().length() + 1;
       if (left < 0) {
@@ -134,7 +134,7 @@ final class NoticeWriter {
     var ranges = json.put("severity", advisory.severity().word()).putArray("ranges");
     advisory.ranges().forEach(range -> ranges.add(range(range)));
     advisory.packages().stream()
-        .limit(MOST_PACKAGES)
+        .limit(MAX_PACKAGES)
         .forEach(url -> json.withArrayProperty("packages").add(url));
     return json;
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The date up to which a source of advisories or of support dates is current.
  *
  * @param isDownload false for a file that the user maintains. Such a file changes only when there
- * is news, so its age is no sign of a fault
+ *     is news, so its age is no sign of a fault
  */
 public record AsOf(Path source, LocalDate day, boolean isDownload) {
 
@@ -21,7 +21,7 @@ public record AsOf(Path source, LocalDate day, boolean isDownload) {
    * The age after which a download is stale. OSV and endoflife.date change on most days, but a
    * daily download job may fail over a long weekend.
    */
-  public static final int MOST_DAYS = 7;
+  public static final int MAX_AGE_DAYS = 7;
 
   /** Returns the day, in UTC, on which a file was last modified. */
   public static LocalDate written(Path file) throws IOException {
@@ -39,6 +39,6 @@ public record AsOf(Path source, LocalDate day, boolean isDownload) {
 
   /** Returns whether this source is a download that is too old and should be renewed. */
   public boolean isStale(LocalDate today) {
-    return isDownload && day.plusDays(MOST_DAYS).isBefore(today);
+    return isDownload && day.plusDays(MAX_AGE_DAYS).isBefore(today);
   }
 }

@@ -103,7 +103,7 @@ final class EndOfLifeFile {
    */
   static Contents read(Path file, String text, Subjects subjects) throws IOException {
     try (var json = MAPPER.createParser(text)) {
-      return new EndOfLifeFile(file, subjects, json).answers();
+      return new EndOfLifeFile(file, subjects, json).readResponses();
     } catch (UnexpectedEndOfInputException cut) {
       throw new IOException(file + " ends in the middle of its JSON: download it again", cut);
     } catch (StreamConstraintsException excessive) {
@@ -120,10 +120,10 @@ final class EndOfLifeFile {
    * Reads all JSON responses in the file. There can be several, because curl concatenates the
    * responses for several URLs.
    */
-  private Contents answers() throws IOException {
+  private Contents readResponses() throws IOException {
     for (var isFirst = true; json.nextToken() != null; isFirst = false) {
       if (json.isExpectedStartObjectToken()) {
-        answer();
+        readResponse();
       } else if (json.isExpectedStartArrayToken() && isFirst) {
         cycles();
       } else {
@@ -157,7 +157,7 @@ final class EndOfLifeFile {
     }
   }
 
-  private void answer() throws IOException {
+  private void readResponse() throws IOException {
     for (var key = json.nextName(); key != null; key = json.nextName()) {
       json.nextToken();
       if (key.equals("generated_at") && json.hasToken(JsonToken.VALUE_STRING)) {
@@ -212,7 +212,7 @@ final class EndOfLifeFile {
   private List<Map<String, String>> releases() throws IOException {
     var all = new ArrayList<Map<String, String>>();
     while (nextObject()) {
-      ReleasedVersions.requireFew(file, ++releases, "releases");
+      ReleasedVersions.requireWithinLimit(file, ++releases, "releases");
       var values = new HashMap<String, String>();
       for (var key = json.nextName(); key != null; key = json.nextName()) {
         var value = json.nextToken();

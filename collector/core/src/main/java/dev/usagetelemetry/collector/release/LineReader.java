@@ -31,7 +31,7 @@ final class LineReader {
    * The most words that are tried as a product's name. No real name has more, and trying every
    * length would be slow.
    */
-  private static final int LONGEST_NAME = 16;
+  private static final int MAX_NAME_WORDS = 16;
 
   private final Subjects subjects;
   private final DateOrder order = new DateOrder();
@@ -140,7 +140,7 @@ final class LineReader {
         words.add(new Word("", true));
       }
     }
-    for (var end = Math.min(words.size() - 1, LONGEST_NAME); end > 0; end--) {
+    for (var end = Math.min(words.size() - 1, MAX_NAME_WORDS); end > 0; end--) {
       var product =
           subjects
               .named(words.stream().limit(end).map(Word::text).collect(Collectors.joining()))

@@ -15,9 +15,9 @@ final class ListFile {
   /**
    * Longer lines are reported as unreadable: no real list has them, and parsing them would be slow.
    */
-  private static final int LONGEST_LINE = 10_000;
+  private static final int MAX_LINE_LENGTH = 10_000;
 
-  private static final int MOST_WARNINGS = 20;
+  private static final int MAX_WARNINGS = 20;
 
   private static final String UNREAD =
       "is not a known product with its versions, such as \"kafka 4.4.0\"";
@@ -29,21 +29,21 @@ final class ListFile {
 
   static List<Entry> read(Path file, String text, Subjects subjects, Consumer<String> warnings)
       throws IOException {
-    ReleasedVersions.requireFew(file, text.lines().count(), "lines");
+    ReleasedVersions.requireWithinLimit(file, text.lines().count(), "lines");
     var reader =
-        new LineReader(subjects, text.lines().filter(line -> line.length() <= LONGEST_LINE));
+        new LineReader(subjects, text.lines().filter(line -> line.length() <= MAX_LINE_LENGTH));
     var all = new ArrayList<Entry>();
     var problems = new ArrayList<String>();
     var number = 0;
     for (var line : text.lines().toList()) {
       number++;
-      var entries = line.length() > LONGEST_LINE ? null : reader.read(line).orElse(null);
+      var entries = line.length() > MAX_LINE_LENGTH ? null : reader.read(line).orElse(null);
       if (entries == null || entries.stream().anyMatch(Entry::isAmbiguous)) {
         problems.add("line %d, %s".formatted(number, entries == null ? UNREAD : AMBIGUOUS));
       }
       if (entries != null) {
         all.addAll(entries);
-        ReleasedVersions.requireFew(file, all.size(), "releases");
+        ReleasedVersions.requireWithinLimit(file, all.size(), "releases");
       }
     }
     summary(all, problems).forEach(problem -> warnings.accept(file + problem));
@@ -57,9 +57,9 @@ final class ListFile {
           " has no releases: it is neither a list with lines such as \"tomcat 8.5\" nor JSON from endoflife.date");
     }
     var summary = new ArrayList<String>();
-    problems.stream().limit(MOST_WARNINGS).forEach(problem -> summary.add(", " + problem));
-    if (problems.size() > MOST_WARNINGS) {
-      summary.add(" has %d more such lines".formatted(problems.size() - MOST_WARNINGS));
+    problems.stream().limit(MAX_WARNINGS).forEach(problem -> summary.add(", " + problem));
+    if (problems.size() > MAX_WARNINGS) {
+      summary.add(" has %d more such lines".formatted(problems.size() - MAX_WARNINGS));
     }
     if (entries.stream().anyMatch(Entry::isLineWithOneDate)
         && entries.stream().allMatch(entry -> entry.release().supportEnds() == null)) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * same numbers.
  *
  * @param numbers the common prefix, such as {@code 10.1}, or a full version that has its own end of
- * support
+ *     support
  * @param latest the line's newest release, not counting previews
  * @param supportEnds the first day without support
  * @param undated the support status if {@code supportEnds} is null

@@ -33,7 +33,7 @@ public final class ReleasedVersions {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReleasedVersions.class);
 
-  private static final int MOST = 100_000;
+  private static final int MAX_ENTRIES = 100_000;
   private static final String ANY_PATCH = ".x";
 
   /**
@@ -50,7 +50,7 @@ public final class ReleasedVersions {
    *
    * @param versions the releases by their text
    * @param spellings the releases by their parsed version, so that other spellings match; without
-   * the short versions
+   *     the short versions
    * @param lines the release lines by their numbers
    * @param latest the newest release of each line for which the list names it
    */
@@ -158,8 +158,8 @@ public final class ReleasedVersions {
     return AsOf.oldest(sources);
   }
 
-  static void requireFew(Path file, long count, String things) throws IOException {
-    if (count > MOST) {
+  static void requireWithinLimit(Path file, long count, String things) throws IOException {
+    if (count > MAX_ENTRIES) {
       throw new IOException("%s has more than 100,000 %s".formatted(file, things));
     }
   }

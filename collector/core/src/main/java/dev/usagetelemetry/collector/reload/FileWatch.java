@@ -29,7 +29,7 @@ public final class FileWatch {
    */
   public FileWatch(List<Path> paths) {
     this.paths = List.copyOf(paths);
-    this.seen = look();
+    this.seen = scan();
     this.reported = seen;
   }
 
@@ -39,7 +39,7 @@ public final class FileWatch {
    */
   public boolean hasChanged() {
     var before = seen;
-    seen = look();
+    seen = scan();
     if (seen != before || seen == reported) {
       return false;
     }
@@ -47,14 +47,14 @@ public final class FileWatch {
     return true;
   }
 
-  private long look() {
+  private long scan() {
     var state = new CRC32();
     var folders = new HashSet<Path>();
-    paths.forEach(path -> look(path, folders, state));
+    paths.forEach(path -> scan(path, folders, state));
     return state.getValue();
   }
 
-  private static void look(Path path, Set<Path> folders, CRC32 state) {
+  private static void scan(Path path, Set<Path> folders, CRC32 state) {
     try {
       if (!Files.isDirectory(path)) {
         state.update((path + " " + attributes(path)).getBytes(UTF_8));
@@ -63,7 +63,7 @@ public final class FileWatch {
           entries
               .filter(each -> !String.valueOf(each.getFileName()).startsWith("."))
               .sorted()
-              .forEach(each -> look(each, folders, state));
+              .forEach(each -> scan(each, folders, state));
         }
       }
     } catch (IOException | UncheckedIOException missing) {

@@ -10,23 +10,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class Polling {
   private static final Logger LOG = LoggerFactory.getLogger(Polling.class);
-  private static final long SECONDS_BETWEEN = 5;
+  private static final long POLL_INTERVAL_SECONDS = 5;
 
   private Polling() {}
 
   /** Starts a daemon thread that runs the check every few seconds. */
-  public static void start(Runnable look) {
-    var thread = new Thread(() -> repeat(look), "reload");
+  public static void start(Runnable check) {
+    var thread = new Thread(() -> repeat(check), "reload");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private static void repeat(Runnable look) {
+  private static void repeat(Runnable check) {
     try {
       while (true) {
-        TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
+        TimeUnit.SECONDS.sleep(POLL_INTERVAL_SECONDS);
         try {
-          look.run();
+          check.run();
         } catch (RuntimeException | OutOfMemoryError failure) {
           LOG.warn("Changed files could not take effect: {}", failure.toString());
         }

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param schemas the text of each JSON Schema, by product id
  * @param components the display names, by id, of the profiles that report only as part of another
- * product
+ *     product
  * @param profiles all built-in profiles, by id
  */
 public record BuiltIns(

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * where the next era begins.
  *
  * @param from the numbers of the era's first version; empty for the era of messages without a
- * version
+ *     version
  * @param releases the indexes, in the product's history, of the releases whose schemas may apply
  * @param isCertain false if the range may include releases for which no schema is known
  */
@@ -58,7 +58,7 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
    * after it.
    *
    * @param undated the indexes of releases without a version that may be newer than those with a
-   * version
+   *     version
    * @param isComplete whether the product has had no releases other than these
    */
   static List<Era> of(List<ReleaseSchema> releases, Set<Integer> undated, boolean isComplete) {

@@ -23,7 +23,7 @@ final class FieldUnion {
 
   private record Member(Identity owner, List<String> sentAs, String type) {}
 
-  private final Map<Identity, String> endings = new HashMap<>();
+  private final Map<Identity, String> suffixes = new HashMap<>();
   private final Map<Member, SchemaField> fields = new LinkedHashMap<>();
 
   /** The column names in use. The set ignores case, as DuckDB does. */
@@ -82,9 +82,9 @@ final class FieldUnion {
     path.set(
         named,
         path.get(named)
-            + endings.computeIfAbsent(owner, first -> ending(first.sentKey(), first.type())));
+            + suffixes.computeIfAbsent(owner, first -> suffix(first.sentKey(), first.type())));
     if (field.isListed()) {
-      path.set(1, path.get(1) + ending(String.join(".", path), "earlier"));
+      path.set(1, path.get(1) + suffix(String.join(".", path), "earlier"));
     }
     return List.copyOf(path);
   }
@@ -93,12 +93,12 @@ final class FieldUnion {
    * Reserves a column name, and returns the suffix that makes it unique: empty if the name was
    * free, and otherwise {@code _type} with a number if necessary.
    */
-  private String ending(String name, String type) {
-    var ending = "";
-    for (var number = 1; !taken.add(name + ending); number++) {
-      ending = "_" + type + (number == 1 ? "" : number);
+  private String suffix(String name, String type) {
+    var suffix = "";
+    for (var number = 1; !taken.add(name + suffix); number++) {
+      suffix = "_" + type + (number == 1 ? "" : number);
     }
-    return ending;
+    return suffix;
   }
 
   private static String type(SchemaField field) {

@@ -31,7 +31,7 @@ public final class Headings {
    * How many consecutive words of a key may form one name, as the two words of {@code zooKeeper}
    * do.
    */
-  private static final int JOINED = 3;
+  private static final int MAX_WORDS_IN_NAME = 3;
 
   /**
    * The spellings of common abbreviations, which a field's description may lack because it spells
@@ -110,7 +110,7 @@ public final class Headings {
     var parts = BETWEEN_WORDS.splitAsStream(key).map(Headings::lower).toList();
     var words = new ArrayList<String>();
     for (var from = 0; from < parts.size(); ) {
-      var to = Math.min(parts.size(), from + JOINED);
+      var to = Math.min(parts.size(), from + MAX_WORDS_IN_NAME);
       while (to > from + 1 && !known.containsKey(String.join("", parts.subList(from, to)))) {
         to--;
       }

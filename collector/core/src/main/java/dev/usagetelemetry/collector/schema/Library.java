@@ -8,12 +8,12 @@ import java.util.Locale;
  * checked for advisories and support like a component.
  *
  * @param id the product's id and the library's name, such as {@code spring-boot:log4j}, because two
- * vendors may use one name for different libraries
+ *     vendors may use one name for different libraries
  * @param packages the library's package URLs (purls)
  */
 public record Library(String id, String name, SchemaField field, List<String> packages) {
 
-  private static final String BETWEEN = ":";
+  private static final String SEPARATOR = ":";
 
   /**
    * Creates a library whose name is derived from the field's path: {@code libraries.Log4j} becomes
@@ -24,7 +24,7 @@ public record Library(String id, String name, SchemaField field, List<String> pa
     var path = String.join(".", field.sentAs()).replaceFirst("(?<=.)(\\.v|V)ersion$", "");
     var key = path.substring(path.lastIndexOf('.') + 1);
     var name = key.substring(0, 1).toUpperCase(Locale.ROOT) + key.substring(1);
-    return new Library(product + BETWEEN + name.toLowerCase(Locale.ROOT), name, field, packages);
+    return new Library(product + SEPARATOR + name.toLowerCase(Locale.ROOT), name, field, packages);
   }
 
   /**
@@ -32,12 +32,12 @@ public record Library(String id, String name, SchemaField field, List<String> pa
    * id without a prefix is returned unchanged.
    */
   public static String shortId(String id) {
-    return id.substring(id.indexOf(BETWEEN) + 1);
+    return id.substring(id.indexOf(SEPARATOR) + 1);
   }
 
   /** Returns the product prefix of a library's id. A product's own id is returned unchanged. */
   public static String productOf(String id) {
-    return id.split(BETWEEN, 2)[0];
+    return id.split(SEPARATOR, 2)[0];
   }
 
   /**

@@ -15,13 +15,13 @@ import tools.jackson.databind.JsonNode;
  * @param fields the fields of all releases, starting with the newest release's in schema order
  * @param deprecations the deprecated features, including those that only earlier releases have
  * @param hasDeletedVersions whether the field with its components' versions or a library's version
- * was deleted
+ *     was deleted
  */
 public record Product(
     String id,
     String name,
     JsonNode document,
-    Allowed allowed,
+    AllowedValues allowed,
     List<SchemaField> fields,
     List<Deprecation> deprecations,
     List<Library> libraries,
@@ -37,7 +37,7 @@ public record Product(
         id,
         name,
         document,
-        Allowed.by(history.releases()),
+        AllowedValues.by(history.releases()),
         history.fields(),
         history.deprecations(),
         libraries(id, history),

@@ -63,7 +63,7 @@ public final class Products {
    * releases whose schemas the data folder has kept.
    *
    * @param kept the schema copies from the data folder, oldest first. They add releases to a
-   * product, but never a new product
+   *     product, but never a new product
    * @param deleted the deleted fields, by product id
    */
   public static Products withNamed(

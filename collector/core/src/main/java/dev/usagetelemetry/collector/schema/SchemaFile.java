@@ -14,7 +14,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class SchemaFile {
   private static final String EARLIER = "earlier";
-  private static final int MOST_RELEASES = 2_000;
+  private static final int MAX_RELEASES = 2_000;
 
   private SchemaFile() {}
 
@@ -22,9 +22,9 @@ final class SchemaFile {
   static List<JsonNode> releases(String text) {
     var document = JsonMapper.shared().readTree(text);
     var patches = patches(document);
-    if (patches.size() > MOST_RELEASES) {
+    if (patches.size() > MAX_RELEASES) {
       throw new IllegalArgumentException(
-          "it has more than %,d earlier releases".formatted(MOST_RELEASES));
+          "it has more than %,d earlier releases".formatted(MAX_RELEASES));
     }
     if (patches.isArray()) {
       document.withObjectProperty("$defs").remove(EARLIER);

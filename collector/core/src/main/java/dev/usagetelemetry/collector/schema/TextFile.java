@@ -18,9 +18,9 @@ import java.nio.file.Path;
  */
 public final class TextFile {
 
-  private static final Charset WESTERN = Charset.forName("windows-1252");
-  private static final char MARK = '\ufeff';
-  public static final int MOST_MIB = 16;
+  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+  private static final char BYTE_ORDER_MARK = '\ufeff';
+  public static final int MAX_MIB = 16;
 
   private TextFile() {}
 
@@ -32,7 +32,7 @@ public final class TextFile {
   /** Decodes the bytes of a file, and returns the text without a byte order mark. */
   public static String of(byte[] bytes) {
     var text = decode(bytes);
-    return text.isEmpty() || text.charAt(0) != MARK ? text : text.substring(1);
+    return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);
   }
 
   private static byte[] bytes(Path file) throws IOException {
@@ -40,9 +40,9 @@ public final class TextFile {
       throw new IOException(file + " is a folder");
     }
     try (var in = Files.newInputStream(file)) {
-      var bytes = in.readNBytes(MOST_MIB << 20);
+      var bytes = in.readNBytes(MAX_MIB << 20);
       if (in.read() >= 0) {
-        throw new IOException("%s is larger than %d MiB".formatted(file, MOST_MIB));
+        throw new IOException("%s is larger than %d MiB".formatted(file, MAX_MIB));
       }
       return bytes;
     }
@@ -57,7 +57,7 @@ public final class TextFile {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException notUtf8) {
-      return new String(bytes, WESTERN);
+      return new String(bytes, WINDOWS_1252);
     }
   }
 

@@ -30,7 +30,7 @@ public record Access(
    * Reads the secrets from environment variables.
    *
    * @throws IllegalArgumentException if a secret would protect nothing, or could not be sent in a
-   * header
+   *     header
    */
   public static Access of(Map<String, String> variables, boolean isOwnFleet) {
     var password = read(variables, PASSWORD);

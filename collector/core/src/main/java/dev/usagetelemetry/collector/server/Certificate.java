@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Certificate {
 
   private static final Logger LOG = LoggerFactory.getLogger(Certificate.class);
-  private static final long BETWEEN = Duration.ofSeconds(30).toMillis();
+  private static final long POLL_INTERVAL_MILLIS = Duration.ofSeconds(30).toMillis();
 
   private final Path file;
   private final String password;
@@ -70,8 +70,8 @@ final class Certificate {
   /**
    * Polls the key store file, and gives the server the new certificate whenever the file changes.
    */
-  void follow(Vertx engine, HttpServer server) {
-    engine.setPeriodic(BETWEEN, now -> renew(server));
+  void follow(Vertx vertx, HttpServer server) {
+    vertx.setPeriodic(POLL_INTERVAL_MILLIS, now -> renew(server));
   }
 
   private void renew(HttpServer server) {

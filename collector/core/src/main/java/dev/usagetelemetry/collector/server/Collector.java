@@ -30,35 +30,35 @@ public final class Collector implements AutoCloseable {
    * The size limit for a request's headers. It is generous, because a browser sends all cookies of
    * the domain, including those of a single sign-on.
    */
-  private static final int LONGEST_HEADERS = 64 * 1024;
+  private static final int MAX_HEADER_BYTES = 64 * 1024;
 
   /**
    * The idle timeout of a connection. It also runs while a response is computed, and the page for
    * millions of messages takes half a minute.
    */
-  private static final int IDLE_SECONDS = 120;
+  private static final int IDLE_TIMEOUT_SECONDS = 120;
 
   /**
    * How long a shutdown waits for requests in progress. It is longer than the timeout for a
    * message.
    */
-  private static final Duration LAST_ANSWERS = Duration.ofSeconds(20);
+  private static final Duration SHUTDOWN_GRACE_PERIOD = Duration.ofSeconds(20);
 
   /**
    * The dependencies that the server needs to receive messages.
    *
    * @param reader is called for each request, because the reader is replaced when the schemas
-   * change
+   *     change
    */
   public record Receiving(
       Supplier<MessageReader> reader, Destination store, MeterRegistry metrics) {}
 
-  private final Vertx engine;
+  private final Vertx vertx;
   private final HttpServer server;
   private final @Nullable Intake intake;
 
-  private Collector(Vertx engine, HttpServer server, @Nullable Intake intake) {
-    this.engine = engine;
+  private Collector(Vertx vertx, HttpServer server, @Nullable Intake intake) {
+    this.vertx = vertx;
     this.server = server;
     this.intake = intake;
   }
@@ -67,7 +67,7 @@ public final class Collector implements AutoCloseable {
    * Starts the server.
    *
    * @param documents is called for each request, because the documents are replaced when the
-   * schemas, the version lists or the advisories change
+   *     schemas, the version lists or the advisories change
    * @param receiving null for a process that only serves documents
    * @throws IOException with a one-line reason, if the server cannot listen
    */
@@ -78,7 +78,7 @@ public final class Collector implements AutoCloseable {
     // folder.
     var files =
         new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
-    var engine =
+    var vertx =
         Vertx.builder()
             .with(new VertxOptions().setFileSystemOptions(files))
             .withTransport(
@@ -89,43 +89,43 @@ public final class Collector implements AutoCloseable {
           receiving == null
               ? null
               : new Intake(
-                  engine,
-                  listening.mostInAMinute(),
+                  vertx,
+                  listening.maxPerMinute(),
                   listening.proxies(),
                   receiving.reader(),
                   receiving.store(),
                   receiving.metrics(),
                   () -> documents.get().notices());
-      var guard = new Guard(engine, listening, new Routes(documents, intake));
-      var server = listen(engine, listening, guard);
+      var guard = new Guard(vertx, listening, new Routes(documents, intake));
+      var server = listen(vertx, listening, guard);
       if (!listening.isLoopback()) {
         guard.warnIfPublic();
       }
-      return new Collector(engine, server, intake);
+      return new Collector(vertx, server, intake);
     } catch (IOException | RuntimeException unusable) {
-      await(engine.close());
+      await(vertx.close());
       throw unusable;
     }
   }
 
-  private static HttpServer listen(Vertx engine, Listening listening, Guard guard)
+  private static HttpServer listen(Vertx vertx, Listening listening, Guard guard)
       throws IOException {
     var options =
         new HttpServerOptions()
             .setAcceptBacklog(BACKLOG)
-            .setIdleTimeout(IDLE_SECONDS)
+            .setIdleTimeout(IDLE_TIMEOUT_SECONDS)
             .setIdleTimeoutUnit(TimeUnit.SECONDS)
-            .setMaxHeaderSize(LONGEST_HEADERS);
-    options.getInitialSettings().setMaxHeaderListSize(LONGEST_HEADERS);
+            .setMaxHeaderSize(MAX_HEADER_BYTES);
+    options.getInitialSettings().setMaxHeaderListSize(MAX_HEADER_BYTES);
     var keyStore = listening.keyStore();
     if (keyStore == null) {
-      return listen(engine.createHttpServer(options), listening, guard);
+      return listen(vertx.createHttpServer(options), listening, guard);
     }
     var certificate = new Certificate(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
     options.setSsl(true).setUseAlpn(true);
     options.setKeyCertOptions(certificate.options().getKeyCertOptions());
-    var server = listen(engine.createHttpServer(options), listening, guard);
-    certificate.follow(engine, server);
+    var server = listen(vertx.createHttpServer(options), listening, guard);
+    certificate.follow(vertx, server);
     return server;
   }
 
@@ -153,10 +153,10 @@ public final class Collector implements AutoCloseable {
   /** Stops listening, finishes the requests in progress, and shuts Vert.x down. */
   @Override
   public void close() {
-    await(server.shutdown(LAST_ANSWERS));
+    await(server.shutdown(SHUTDOWN_GRACE_PERIOD));
     if (intake != null) {
       intake.finish();
     }
-    await(engine.close());
+    await(vertx.close());
   }
 }

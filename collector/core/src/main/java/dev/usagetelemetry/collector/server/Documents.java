@@ -27,7 +27,7 @@ public final class Documents {
    * How long a request waits for the page. It is shorter than the idle timeout in {@link
    * Collector}.
    */
-  private static final long PATIENCE_SECONDS = 100;
+  private static final long PAGE_TIMEOUT_SECONDS = 100;
 
   private static final String HTML = "text/html; charset=utf-8";
   private static final String JSON = "application/json; charset=utf-8";
@@ -81,9 +81,9 @@ public final class Documents {
    * Waits for the page, and fails with 503 after a timeout or an error. The first page of a large
    * fleet may take longer than an idle connection stays open.
    */
-  private static Future<String> inTime(CompletionStage<String> page) {
+  private static Future<String> withTimeout(CompletionStage<String> page) {
     return Future.fromCompletionStage(page)
-        .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .timeout(PAGE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .recover(failure -> Future.failedFuture(new RefusedRequest(503, whyNoPage(failure))));
   }
 
@@ -101,7 +101,8 @@ public final class Documents {
     var document = new PageDocument(type);
     for (var path : paths) {
       byPath.put(
-          path, headers -> inTime(page.apply(headers)).map(text -> document.reply(text, headers)));
+          path,
+          headers -> withTimeout(page.apply(headers)).map(text -> document.reply(text, headers)));
     }
   }
 

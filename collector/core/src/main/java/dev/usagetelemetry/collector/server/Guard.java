@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.server;
 
 import dev.usagetelemetry.collector.intake.Networks;
 import dev.usagetelemetry.collector.intake.Reply;
-import dev.usagetelemetry.collector.intake.Senders;
+import dev.usagetelemetry.collector.intake.SenderAddresses;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -26,7 +26,7 @@ final class Guard implements Handler<HttpServerRequest> {
    * Headers that reveal a proxy. Through a proxy, other machines can reach even a collector that
    * listens on loopback.
    */
-  private static final List<String> OF_A_PROXY =
+  private static final List<String> PROXY_HEADERS =
       List.of("X-Forwarded-For", "Forwarded", "X-Real-IP", "X-Forwarded-Host", "Via");
 
   private static final Networks LOOPBACK = Networks.of(List.of("127.0.0.0/8", "::1"));
@@ -36,17 +36,17 @@ final class Guard implements Handler<HttpServerRequest> {
   private final Map<Audience, Login> logins = new EnumMap<>(Audience.class);
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-  Guard(Vertx engine, Listening listening, Routes routes) {
+  Guard(Vertx vertx, Listening listening, Routes routes) {
     this.access = listening.access();
     this.routes = routes;
-    var senders = new Senders(listening.proxies());
+    var senders = new SenderAddresses(listening.proxies());
     if (access.password() != null) {
-      logins.put(Audience.READERS, Login.withPassword(access.password(), engine, senders, routes));
+      logins.put(Audience.READERS, Login.withPassword(access.password(), vertx, senders, routes));
     }
     if (access.token() != null) {
       logins.put(
           Audience.SENDERS,
-          Login.withToken(access.token(), access.oldToken(), engine, senders, routes));
+          Login.withToken(access.token(), access.oldToken(), vertx, senders, routes));
     }
   }
 
@@ -54,7 +54,7 @@ final class Guard implements Handler<HttpServerRequest> {
   public void handle(HttpServerRequest request) {
     var audience = routes.audience(request);
     var login = logins.get(audience);
-    var isForwarded = OF_A_PROXY.stream().anyMatch(request.headers()::contains);
+    var isForwarded = PROXY_HEADERS.stream().anyMatch(request.headers()::contains);
     if (isForwarded) {
       warnIfPublic();
     }

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host the address to listen on
  * @param port the port, or 0 for any free port
- * @param mostInAMinute the number of requests allowed for each address, or 0 for no limit
+ * @param maxPerMinute the number of requests allowed for each address, or 0 for no limit
  * @param proxies the trusted proxies, whose forwarding headers give the sender's address
  * @param keyStore the file with the TLS certificate, or null for plain HTTP. Its password is in an
- * environment variable
+ *     environment variable
  */
 public record Listening(
     String host,
     int port,
-    int mostInAMinute,
+    int maxPerMinute,
     Networks proxies,
     @Nullable Path keyStore,
     Access access) {

@@ -3,7 +3,7 @@ package dev.usagetelemetry.collector.server;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.intake.RefusedRequest;
-import dev.usagetelemetry.collector.intake.Senders;
+import dev.usagetelemetry.collector.intake.SenderAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -26,20 +26,20 @@ final class Login {
   private static final String BEARER = "Bearer ";
 
   private final Router router;
-  private final Senders senders;
+  private final SenderAddresses senders;
   private final Routes routes;
-  private final Guesses guesses = new Guesses(Clock.systemUTC());
+  private final GuessLimiter guesses = new GuessLimiter(Clock.systemUTC());
 
   private Login(
-      Vertx engine,
-      Senders senders,
+      Vertx vertx,
+      SenderAddresses senders,
       Routes routes,
       AuthenticationHandler handler,
       String challenge,
       String reason) {
     this.senders = senders;
     this.routes = routes;
-    this.router = Router.router(engine);
+    this.router = Router.router(vertx);
     router
         .route()
         .handler(handler)
@@ -48,12 +48,12 @@ final class Login {
   }
 
   /** Creates a login with HTTP Basic authentication that accepts any user name. */
-  static Login withPassword(Secret password, Vertx engine, Senders senders, Routes routes) {
+  static Login withPassword(Secret password, Vertx vertx, SenderAddresses senders, Routes routes) {
     var handler =
         BasicAuthHandler.create(
             given -> check(password, ((UsernamePasswordCredentials) given).getPassword()), REALM);
     return new Login(
-        engine,
+        vertx,
         senders,
         routes,
         handler,
@@ -66,7 +66,7 @@ final class Login {
    * given.
    */
   static Login withToken(
-      Secret token, @Nullable Secret old, Vertx engine, Senders senders, Routes routes) {
+      Secret token, @Nullable Secret old, Vertx vertx, SenderAddresses senders, Routes routes) {
     var oldUses = new OldTokenLog();
     var handler =
         SimpleAuthenticationHandler.create()
@@ -79,7 +79,7 @@ final class Login {
                       : admitted;
                 });
     return new Login(
-        engine,
+        vertx,
         senders,
         routes,
         handler,

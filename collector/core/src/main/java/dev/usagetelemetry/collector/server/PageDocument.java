@@ -24,7 +24,7 @@ final class PageDocument {
   private static final Pattern GZIP =
       Pattern.compile("(?i)(^|,)\\s*gzip\\s*(,|$|;\\s*q=(?!0(\\.0*)?\\s*(,|$)))");
 
-  private record Prepared(String text, String tag, Reply plain, Reply packed) {}
+  private record Prepared(String text, String tag, Reply plain, Reply compressed) {}
 
   private final String type;
   private volatile @Nullable Prepared last;
@@ -45,7 +45,7 @@ final class PageDocument {
       return new Reply(304, page.plain().headers(), Buffer.buffer());
     }
     var accepted = requireNonNullElse(request.get("Accept-Encoding"), "");
-    return GZIP.matcher(accepted).find() ? page.packed() : page.plain();
+    return GZIP.matcher(accepted).find() ? page.compressed() : page.plain();
   }
 
   private Prepared prepare(String text) {
@@ -54,17 +54,17 @@ final class PageDocument {
     // The ETag is weak, because the plain and the gzip response share it.
     var plain =
         Reply.document(200, type, text).with("ETag", "W/" + tag).with("Vary", "Accept-Encoding");
-    var packed = new Reply(200, plain.headers(), gzip(bytes)).with("Content-Encoding", "gzip");
-    return new Prepared(text, tag, plain, packed);
+    var compressed = new Reply(200, plain.headers(), gzip(bytes)).with("Content-Encoding", "gzip");
+    return new Prepared(text, tag, plain, compressed);
   }
 
   private static Buffer gzip(byte[] bytes) {
-    var packed = new ByteArrayOutputStream();
-    try (var out = new GZIPOutputStream(packed)) {
+    var compressed = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(compressed)) {
       out.write(bytes);
     } catch (IOException notInMemory) {
       throw new UncheckedIOException(notInMemory);
     }
-    return Buffer.buffer(packed.toByteArray());
+    return Buffer.buffer(compressed.toByteArray());
   }
 }

@@ -77,7 +77,7 @@ final class Routes {
    */
   Reply refusal(HttpServerRequest request, RefusedRequest refused) {
     return intake != null && request.method().equals(HttpMethod.POST)
-        ? intake.refuseStranger(post(request), refused)
+        ? intake.refuseUnauthorized(post(request), refused)
         : Reply.failed(refused);
   }
 

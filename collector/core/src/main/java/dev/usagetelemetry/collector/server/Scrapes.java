@@ -15,14 +15,14 @@ final class Scrapes {
   /**
    * The header that identifies a scraper. Prometheus and compatible tools send it with each scrape.
    */
-  private static final String OF_A_MONITOR = "X-Prometheus-Scrape-Timeout-Seconds";
+  private static final String SCRAPER_HEADER = "X-Prometheus-Scrape-Timeout-Seconds";
 
   private Scrapes() {}
 
   static CompletionStage<String> metrics(CurrentPage page, MultiMap headers) {
     var next = page.metrics().toCompletableFuture();
     var last = page.lastMetrics();
-    if (headers.contains(OF_A_MONITOR) && !next.isDone()) {
+    if (headers.contains(SCRAPER_HEADER) && !next.isDone()) {
       return CompletableFuture.completedFuture(last.orElse(""));
     }
     return next;

@@ -30,7 +30,7 @@ public final class Archive {
   private static final Logger LOG = LoggerFactory.getLogger(Archive.class);
 
   /** How long to wait for another process to close and pack the DuckDB file of a past day. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
@@ -117,7 +117,7 @@ public final class Archive {
    * @param today the current day, which is left out if another process is writing its file
    * @param store this process's writer, or null if this process stores no messages
    * @throws DiskFull if there is no room for a copy, because figures without that day would look
-   * complete
+   *     complete
    */
   public <T> T read(LocalDate today, @Nullable DayWriter store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
@@ -128,7 +128,7 @@ public final class Archive {
    * Passes the Parquet files to {@code reading}, like {@link #read(LocalDate, DayWriter, Reading)}.
    *
    * @param withToday false to skip the cost of copying today's messages, for figures that show only
-   * past days
+   *     past days
    */
   public synchronized <T> T read(
       LocalDate today, boolean withToday, @Nullable DayWriter store, Reading<T> reading)
@@ -137,7 +137,7 @@ public final class Archive {
     var lock = data.filesLock().share();
     try (lock) {
       var files = files(today, withToday, store);
-      files.keySet().forEach(this::tellIfUnknown);
+      files.keySet().forEach(this::warnIfUnknown);
       return readIntact(files, reading);
     }
   }
@@ -154,7 +154,7 @@ public final class Archive {
     }
   }
 
-  private void tellIfUnknown(String product) {
+  private void warnIfUnknown(String product) {
     if (writer.find(product).isEmpty() && unknown.add(product)) {
       LOG.warn("{} is left out: name its schema with --schema {}.json", product, product);
     }
@@ -169,7 +169,7 @@ public final class Archive {
       try (var connection = withToday || day.isBefore(today) ? connect(day, today, store) : null) {
         if (connection != null) {
           copies
-              .of(connection, day, this::tellIfUnknown)
+              .of(connection, day, this::warnIfUnknown)
               .forEach(
                   (product, file) ->
                       open.computeIfAbsent(product, none -> new ArrayList<>()).add(file));
@@ -193,11 +193,11 @@ public final class Archive {
    * waits for it, because a page without that day would look complete.
    *
    * @return null if the day was packed in the meantime, or if it is not over and another process is
-   * writing it
+   *     writing it
    */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {
-    var patience = day.isBefore(today) ? PATIENCE : Duration.ZERO;
+    var timeout = day.isBefore(today) ? CLOSE_TIMEOUT : Duration.ZERO;
     var began = System.nanoTime();
     while (Files.exists(data.openDay(day))) {
       try {
@@ -205,11 +205,11 @@ public final class Archive {
             ? DayFile.read(data.openDay(day), data.scratch())
             : store.connect(day, today);
       } catch (SQLException failure) {
-        if (!Files.exists(data.openDay(day)) || (DayFile.isInUse(failure) && patience.isZero())) {
+        if (!Files.exists(data.openDay(day)) || (DayFile.isInUse(failure) && timeout.isZero())) {
           return null;
         } else if (!DayFile.isInUse(failure)) {
           throw failure;
-        } else if (System.nanoTime() - began > patience.toNanos()) {
+        } else if (System.nanoTime() - began > timeout.toNanos()) {
           throw new IOException(day + " is still being written by another process", failure);
         }
       }

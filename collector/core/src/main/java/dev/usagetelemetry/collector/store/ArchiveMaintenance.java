@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class ArchiveMaintenance {
 
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveMaintenance.class);
-  private static final Duration BETWEEN = Duration.ofMinutes(10);
+  private static final Duration INTERVAL = Duration.ofMinutes(10);
 
   private ArchiveMaintenance() {}
 
@@ -34,8 +34,8 @@ public final class ArchiveMaintenance {
    */
   static Duration pause(Instant now) {
     var midnight = now.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS);
-    var untilItIsClosed = Duration.between(now, midnight.plusSeconds(1));
-    return untilItIsClosed.compareTo(BETWEEN) < 0 ? untilItIsClosed : BETWEEN;
+    var untilDayIsClosed = Duration.between(now, midnight.plusSeconds(1));
+    return untilDayIsClosed.compareTo(INTERVAL) < 0 ? untilDayIsClosed : INTERVAL;
   }
 
   private static void tidy(Archive archive, DayWriter store, Period keep) {

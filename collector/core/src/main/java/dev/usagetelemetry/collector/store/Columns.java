@@ -18,7 +18,7 @@ final class Columns {
    * SQL that converts a time span such as {@code 1.02:03:04.5} (days, hours, minutes, seconds) to
    * whole seconds. The fraction is dropped, because it differs in each message and means nothing.
    */
-  private static final String SECONDS =
+  private static final String TIME_SPAN_AS_SECONDS =
       "CASE WHEN %1$s IS NULL THEN NULL ELSE"
           + " coalesce(TRY_CAST(regexp_extract(%1$s, '^(\\d+)\\.\\d+:', 1) AS BIGINT), 0) * 86400"
           + " + TRY_CAST(regexp_extract(%1$s, '(\\d+):\\d\\d:\\d\\d', 1) AS BIGINT) * 3600"
@@ -27,7 +27,7 @@ final class Columns {
 
   private static final String JSON = "JSON";
 
-  private final Transforms transforms = new Transforms();
+  private final JsonTransforms transforms = new JsonTransforms();
   private final Map<StoredColumn, String> values = new LinkedHashMap<>();
 
   /**
@@ -38,7 +38,7 @@ final class Columns {
 
   private final String unknown;
 
-  Columns(Shape message) {
+  Columns(MessageShape message) {
     unknown =
         message.hasUnknown()
             ? transforms.value(List.of(SchemaField.UNKNOWN), "VARCHAR[]")
@@ -78,7 +78,7 @@ final class Columns {
    * Returns the select list of a flat row, as SQL.
    *
    * @param named the column names of an existing Parquet file whose rows will be merged with these
-   * rows. The same columns keep the same names
+   *     rows. The same columns keep the same names
    */
   String select(Map<StoredColumn, String> named) {
     var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -96,7 +96,7 @@ final class Columns {
     return String.join(", ", columns);
   }
 
-  private void add(Shape parent) {
+  private void add(MessageShape parent) {
     for (var place : parent.places()) {
       for (var kind : place.kinds()) {
         // The node's id gets no column of its own, because it is the row's key, "node".
@@ -111,23 +111,25 @@ final class Columns {
     }
   }
 
-  private String value(Shape place, Kind kind) {
+  private String value(MessageShape place, Kind kind) {
     var path = place.path();
-    var type = StoredColumn.typeInAMessage(path, kind);
+    var type = StoredColumn.typeInMessage(path, kind);
     var value =
         place.isMixed()
             ? "CASE WHEN %s THEN json_transform(%s, '\"%s\"') END"
                 .formatted(
-                    begins(path, beginning(kind))
-                        + (kind == Kind.WORD ? " AND NOT " + begins(path, beginning(Kind.ID)) : ""),
+                    begins(path, startPattern(kind))
+                        + (kind == Kind.WORD
+                            ? " AND NOT " + begins(path, startPattern(Kind.ID))
+                            : ""),
                     transforms.value(path, JSON),
                     type)
             : transforms.value(path, type);
     if (SchemaField.isListed(path) && (kind == Kind.SIZE || kind == Kind.WORD)) {
       return "coalesce(%s, CASE WHEN %s THEN %s END)"
-          .formatted(value, isWhole(path.get(0), kind), none(kind));
+          .formatted(value, isComplete(path.get(0), kind), none(kind));
     }
-    return kind == Kind.TIME_SPAN ? SECONDS.formatted(value) : value;
+    return kind == Kind.TIME_SPAN ? TIME_SPAN_AS_SECONDS.formatted(value) : value;
   }
 
   /** Returns the SQL literal that is stored for a token that is missing from its tally or list. */
@@ -140,11 +142,11 @@ final class Columns {
    * and the intake dropped no token from it. Only then does a missing token mean "none" rather than
    * "unknown".
    */
-  private String isWhole(String key, Kind kind) {
+  private String isComplete(String key, Kind kind) {
     var sql =
         "%s AND list_contains(%s, %s) IS NOT TRUE"
             .formatted(
-                begins(List.of(key), object("[A-Z][^\"]*", beginning(kind))),
+                begins(List.of(key), object("[A-Z][^\"]*", startPattern(kind))),
                 unknown,
                 DuckDb.quoteLiteral(key));
     return conditions.computeIfAbsent(sql, first -> "\"whole " + conditions.size() + "\"");
@@ -156,15 +158,15 @@ final class Columns {
   }
 
   /** Returns a regular expression for the start of the JSON text of a value of this kind. */
-  private static String beginning(Kind kind) {
+  private static String startPattern(Kind kind) {
     return switch (kind) {
       case SIZE -> "[-0-9]";
       case FLAG -> "[tf]";
       case WORD -> "\"[^:\"]*\"";
-      case ID -> "\"" + Shape.ID;
+      case ID -> "\"" + MessageShape.ID;
       case TIME_SPAN -> "\"[0-9.]+:";
-      case MAP -> object(Shape.ID, "\"");
-      case VERSION_TALLY -> object(Shape.VERSION, "[0-9]");
+      case MAP -> object(MessageShape.ID, "\"");
+      case VERSION_TALLY -> object(MessageShape.VERSION, "[0-9]");
     };
   }
 

@@ -77,7 +77,7 @@ final class DamagedLog {
    * be the remains of a torn message.
    */
   private String fragments(String bytes) {
-    var signs = selection.signs();
+    var signs = selection.searchStrings();
     return TEXT.matcher(bytes)
         .replaceAll(
             run ->

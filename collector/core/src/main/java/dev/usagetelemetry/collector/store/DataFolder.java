@@ -94,7 +94,7 @@ public final class DataFolder {
    */
   public synchronized Path scratch() {
     if (temporary == null) {
-      temporary = Scratch.ofAReader(root.resolve(SCRATCH));
+      temporary = Scratch.forReader(root.resolve(SCRATCH));
     }
     return temporary.folder();
   }

@@ -54,7 +54,7 @@ public final class DayFile {
       try {
         return write(file, spill);
       } catch (SQLException failure) {
-        if (!isSetAside(file, failure)) {
+        if (!trySetAside(file, failure)) {
           throw failure;
         }
       }
@@ -118,7 +118,7 @@ public final class DayFile {
       try {
         return opening.open();
       } catch (SQLException failure) {
-        if (!isRepaired(file, failure, level)) {
+        if (!tryRepair(file, failure, level)) {
           throw failure;
         }
       }
@@ -140,9 +140,9 @@ public final class DayFile {
     return DAMAGED_FILE.matcher(String.valueOf(failure.getMessage())).find();
   }
 
-  private static boolean isRepaired(Path file, SQLException failure, Level level) {
+  private static boolean tryRepair(Path file, SQLException failure, Level level) {
     if (STALE_LOG.matcher(String.valueOf(failure.getMessage())).find()) {
-      return isLogSetAside(file, failure, level);
+      return trySetLogAside(file, failure, level);
     }
     var entry = DAMAGED_ENTRY.matcher(String.valueOf(failure.getMessage()));
     if (!entry.find()) {
@@ -152,11 +152,11 @@ public final class DayFile {
       var log = log(file);
       var aside = aside(log);
       if (!Files.exists(aside)) {
-        writeBeside(log, Files.readAllBytes(log), aside);
+        writeAtomically(log, Files.readAllBytes(log), aside);
         LOG.atLevel(level)
             .log("{} was damaged. The rest of it is read, and a copy is in {}", log, aside);
       }
-      writeBeside(log, WriteAheadLog.without(Long.parseLong(entry.group(1)), log), log);
+      writeAtomically(log, WriteAheadLog.without(Long.parseLong(entry.group(1)), log), log);
       return true;
     } catch (IOException unreadable) {
       failure.addSuppressed(unreadable);
@@ -168,7 +168,7 @@ public final class DayFile {
    * Writes {@code bytes} to {@code to} atomically, with the owner and permissions of {@code log}.
    * If writing fails, as on a full disk, no partial file stays.
    */
-  private static void writeBeside(Path log, byte[] bytes, Path to) throws IOException {
+  private static void writeAtomically(Path log, byte[] bytes, Path to) throws IOException {
     var incomplete = Path.of(log + ".new");
     try {
       Ownership.copy(log, Files.write(incomplete, bytes));
@@ -178,7 +178,7 @@ public final class DayFile {
     }
   }
 
-  private static boolean isLogSetAside(Path file, SQLException failure, Level level) {
+  private static boolean trySetLogAside(Path file, SQLException failure, Level level) {
     try {
       var log = log(file);
       var aside = Files.move(log, unused(aside(log)));
@@ -195,7 +195,7 @@ public final class DayFile {
    * Renames a DuckDB file to {@code *.damaged} if the failure shows that it is beyond repair, and
    * returns whether the file was renamed.
    */
-  static boolean isSetAside(Path file, SQLException failure) {
+  static boolean trySetAside(Path file, SQLException failure) {
     if (!isDamaged(failure)) {
       return false;
     }

@@ -39,7 +39,7 @@ public final class DayWriter implements AutoCloseable {
     if (day.equals(reserved)) {
       throw new SQLException(day + " is being packed");
     }
-    if (hasLostItsFile() || !isOpen(day) || data.writingLock().isTaken()) {
+    if (closeIfFileLost() || !isOpen(day) || data.writingLock().isTaken()) {
       close();
       open = OpenDay.open(data, day);
     }
@@ -55,7 +55,7 @@ public final class DayWriter implements AutoCloseable {
    * Returns whether somebody has removed or replaced the open DuckDB file. If so, logs a warning
    * and closes the file.
    */
-  synchronized boolean hasLostItsFile() {
+  synchronized boolean closeIfFileLost() {
     if (open == null || open.isInPlace()) {
       return false;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class DeletedMessages {
 
-  private static final String HEAD =
+  private static final String HEADER =
       "# Format 1. Not stored again: PRODUCT DAYS VERSIONS RECEIPT BEFORE-DAY BEFORE-POSITION";
 
   /** The placeholder for an empty column in a line of the list. */
@@ -30,7 +30,7 @@ final class DeletedMessages {
    * receipts matches every message.
    *
    * @param beforeDay together with {@code beforePosition}, limits the deletion to messages that had
-   * already arrived. Later messages of the same day or version were not deleted
+   *     already arrived. Later messages of the same day or version were not deleted
    */
   private record Entry(
       List<String> product,
@@ -112,7 +112,7 @@ final class DeletedMessages {
 
   /** Appends the lines that {@code deleted-messages.txt} does not have yet. */
   static void addLines(DataFolder data, List<String> added) throws IOException {
-    var lines = new LinkedHashSet<>(List.of(HEAD));
+    var lines = new LinkedHashSet<>(List.of(HEADER));
     lines.addAll(DataFolder.lines(data.deletedMessages()));
     if (lines.addAll(added)) {
       data.replace(data.deletedMessages(), lines);
@@ -132,7 +132,7 @@ final class DeletedMessages {
     // Take the lock, because a deletion in another process may be adding a line to the list.
     var lock = data.filesLock().share();
     try (lock) {
-      var lines = new LinkedHashSet<>(List.of(HEAD));
+      var lines = new LinkedHashSet<>(List.of(HEADER));
       for (var line : DataFolder.lines(data.deletedMessages())) {
         var position = of(List.of(line), data).entries.get(0).beforePosition().atMost(end);
         lines.add(line.replaceFirst("\\S+$", "") + part(position.entries().stream()));

@@ -26,7 +26,7 @@ public final class Deletion {
    * The size of the headers of a DuckDB file. A file of at most this size has no compressed data,
    * so it can be searched as plain text.
    */
-  private static final int HEADERS = 3 * 4096;
+  private static final int HEADER_BYTES = 3 * 4096;
 
   private final DataFolder data;
   private final Selection selection;
@@ -76,14 +76,14 @@ public final class Deletion {
    * Removes cached summaries and temporary copies. Call this before rewriting a file: after a
    * crash, the next run would find nothing to delete and would leave them in place.
    */
-  private void removeWhatWasDerived() throws IOException {
+  private void removeDerivedFiles() throws IOException {
     data.removeSummaries(selection::concerns);
     data.removeCopies();
   }
 
   private void schemas(Selection.Fields deleted) throws IOException {
     if (isErasing) {
-      removeWhatWasDerived();
+      removeDerivedFiles();
       DeletedFieldsFile.add(data, deleted.product(), deleted.fields());
     }
     for (var file : KeptSchemas.files(data, deleted.product())) {
@@ -119,7 +119,7 @@ public final class Deletion {
       var eraser = new PackedDayEraser(connection, file, selection);
       var found = eraser.find();
       if (found.isPresent() && isErasing) {
-        removeWhatWasDerived();
+        removeDerivedFiles();
         eraser.erase(data.scratch());
       }
       found.ifPresent(findings::add);
@@ -127,7 +127,7 @@ public final class Deletion {
       if (DamagedFiles.isIntact(connection, file)) {
         throw failure;
       }
-      damaged(file, selection.signs().isEmpty());
+      damaged(file, selection.searchStrings().isEmpty());
     }
   }
 
@@ -138,7 +138,7 @@ public final class Deletion {
   private void openDays() throws IOException, SQLException, InterruptedException {
     if (selection instanceof Selection.Messages
         && data.openDays().stream().noneMatch(selection::concerns)) {
-      remember();
+      recordDeletion();
       return;
     }
     var lock = data.writingLock().take();
@@ -148,7 +148,7 @@ public final class Deletion {
           openDay(day);
         }
       }
-      remember();
+      recordDeletion();
     }
   }
 
@@ -156,7 +156,7 @@ public final class Deletion {
    * Records a deletion of messages, so that a replay of the Kafka topic does not store them again.
    * Deleted fields are recorded separately, in {@code deleted-fields.txt}.
    */
-  private void remember() throws IOException {
+  private void recordDeletion() throws IOException {
     var position = readUntil.with(TopicPosition.ofPackedDays(data));
     var isKnown = !position.next().isEmpty();
     if (isErasing
@@ -185,7 +185,7 @@ public final class Deletion {
       return;
     }
     if (found.isPresent() && isErasing) {
-      removeWhatWasDerived();
+      removeDerivedFiles();
       eraser.erase();
     }
     found.ifPresent(findings::add);
@@ -198,13 +198,13 @@ public final class Deletion {
     findings.add(
         new Finding(file, isAllSelected ? Finding.Kind.DISCARDED : Finding.Kind.UNREADABLE, 0));
     if (isAllSelected && isErasing) {
-      removeWhatWasDerived();
+      removeDerivedFiles();
       Files.delete(file);
     }
   }
 
   private boolean isOfWholeDays() {
-    return selection.signs().isEmpty() && selection.product().isEmpty();
+    return selection.searchStrings().isEmpty() && selection.product().isEmpty();
   }
 
   private void leftovers() throws IOException {
@@ -215,7 +215,7 @@ public final class Deletion {
       if (isOfWholeDays()) {
         overwrite(file, Finding.Kind.DISCARDED, "");
       } else if (String.valueOf(file.getFileName()).contains(".wal")
-          || Files.size(file) <= HEADERS) {
+          || Files.size(file) <= HEADER_BYTES) {
         plainLeftover(file);
       } else {
         findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
@@ -225,7 +225,7 @@ public final class Deletion {
 
   private void plainLeftover(Path file) throws IOException {
     var bytes = Files.readString(file, ISO_8859_1);
-    if (!selection.signs().isEmpty()) {
+    if (!selection.searchStrings().isEmpty()) {
       var rest = DamagedLog.without(selection, bytes);
       if (!rest.equals(bytes)) {
         overwrite(file, Finding.Kind.LOG, rest);

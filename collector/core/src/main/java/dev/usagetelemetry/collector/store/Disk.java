@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 final class Disk {
 
   /** The free space below which a disk counts as full: enough for the largest message. */
-  private static final int ROOM = 512 * 1024;
+  private static final int MIN_FREE_BYTES = 512 * 1024;
 
   /** Matches the error messages of Unix and Windows for a full disk or an exhausted quota. */
-  private static final Pattern NO_ROOM =
+  private static final Pattern DISK_FULL_ERROR =
       Pattern.compile("No space left|Disk quota exceeded|not enough space");
 
   private Disk() {}
 
   static boolean isFull(Path folder) {
     try {
-      return Files.getFileStore(folder).getUsableSpace() < ROOM;
+      return Files.getFileStore(folder).getUsableSpace() < MIN_FREE_BYTES;
     } catch (IOException unknown) {
       return false;
     }
@@ -34,7 +34,7 @@ final class Disk {
    * free space, because the failed write may have released space again.
    */
   static boolean explains(Exception failure, DataFolder data) {
-    return NO_ROOM.matcher(String.valueOf(failure.getMessage())).find()
+    return DISK_FULL_ERROR.matcher(String.valueOf(failure.getMessage())).find()
         || isFull(data.isReadOnly() ? data.scratch() : data.root());
   }
 
@@ -54,7 +54,7 @@ final class Disk {
    */
   static void probe(DataFolder data) throws IOException {
     var file = Files.createDirectories(data.scratch()).resolve("probe");
-    var bytes = new byte[ROOM];
+    var bytes = new byte[MIN_FREE_BYTES];
     // Use random bytes, because a compressing file system needs no space for zeros.
     ThreadLocalRandom.current().nextBytes(bytes);
     try {

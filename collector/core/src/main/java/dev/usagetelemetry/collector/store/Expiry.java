@@ -24,7 +24,7 @@ public final class Expiry {
    * The limit for removing days without a warning and a delay: at most this many days within an
    * hour, each overdue by at most this many days.
    */
-  private static final int FEW = 7;
+  private static final int MAX_DAYS_WITHOUT_DELAY = 7;
 
   private static final long HOUR = Duration.ofHours(1).toNanos();
 
@@ -62,7 +62,8 @@ public final class Expiry {
       removedThisHour = 0;
     }
     if (due.isEmpty()
-        || (removedThisHour + due.size() <= FEW && !due.first().isBefore(oldest.minusDays(FEW)))) {
+        || (removedThisHour + due.size() <= MAX_DAYS_WITHOUT_DELAY
+            && !due.first().isBefore(oldest.minusDays(MAX_DAYS_WITHOUT_DELAY)))) {
       announced = Set.of();
       removedThisHour += due.size();
       remove(data, due);
@@ -99,7 +100,9 @@ public final class Expiry {
     var lastPacked = data.packedDays().lower(today);
     if (lastPacked != null) {
       var days =
-          data.days().headSet(lastPacked.plusDays(1).minus(keep)).stream().limit(FEW).toList();
+          data.days().headSet(lastPacked.plusDays(1).minus(keep)).stream()
+              .limit(MAX_DAYS_WITHOUT_DELAY)
+              .toList();
       if (!days.isEmpty()) {
         LOG.warn(
             "The disk is full, so these days past --keep {} are removed at once: {}", keep, days);

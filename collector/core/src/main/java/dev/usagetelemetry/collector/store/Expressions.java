@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
  */
 public record Expressions(int first, List<String> values) {
 
-  private static final int AT_A_TIME = 100;
+  private static final int CHUNK_SIZE = 100;
 
   /** Splits a list into chunks that are small enough for one query each. */
   public static List<Expressions> split(List<String> all) {
-    return IntStream.iterate(0, from -> from < all.size(), from -> from + AT_A_TIME)
+    return IntStream.iterate(0, from -> from < all.size(), from -> from + CHUNK_SIZE)
         .mapToObj(
             from ->
-                new Expressions(from, all.subList(from, Math.min(all.size(), from + AT_A_TIME))))
+                new Expressions(from, all.subList(from, Math.min(all.size(), from + CHUNK_SIZE))))
         .toList();
   }
 

@@ -128,7 +128,7 @@ final class FolderPosition {
     // comes last, so that the next start still finds the damage if this process is killed.
     for (var day : damagedDays.entrySet()) {
       writer.close();
-      DayFile.isSetAside(data.openDay(day.getKey()), day.getValue());
+      DayFile.trySetAside(data.openDay(day.getKey()), day.getValue());
     }
   }
 }

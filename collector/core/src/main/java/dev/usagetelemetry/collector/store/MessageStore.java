@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class MessageStore implements Destination, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(MessageStore.class);
-  private static final int LONGEST_QUEUE = 2_000;
-  private static final int LARGEST_GROUP = 500;
+  private static final int QUEUE_CAPACITY = 2_000;
+  private static final int MAX_BATCH_SIZE = 500;
 
   /**
    * How long a start waits for today's DuckDB file, which the command {@code publish} may hold
    * while it copies it.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(20);
 
   /**
    * The pause between attempts to write again after a failure such as a full disk. Each attempt
@@ -43,13 +43,13 @@ public final class MessageStore implements Destination, AutoCloseable {
    * How long messages wait for a running deletion before they are refused. Their senders have given
    * up by then.
    */
-  private static final Duration LONG_DELETION = Duration.ofSeconds(15);
+  private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(15);
 
   private record Waiting(StoredMessage message, CompletableFuture<@Nullable Void> stored) {}
 
   private final DataFolder data;
   private final Clock clock;
-  private final BlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(LONGEST_QUEUE);
+  private final BlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Thread thread = new Thread(this::write, "message-store");
   private final DayWriter writer;
   private volatile boolean isDown;
@@ -95,7 +95,7 @@ public final class MessageStore implements Destination, AutoCloseable {
         writer.write(today(), day -> {});
         return;
       } catch (SQLException failure) {
-        if (!DayFile.isInUse(failure) || hasPassed(PATIENCE, began)) {
+        if (!DayFile.isInUse(failure) || hasPassed(OPEN_TIMEOUT, began)) {
           throw failure;
         }
         TimeUnit.MILLISECONDS.sleep(200);
@@ -140,22 +140,22 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   private void write() {
-    var group = new ArrayList<Waiting>(LARGEST_GROUP);
+    var batch = new ArrayList<Waiting>(MAX_BATCH_SIZE);
     try (writer) {
       while (!closed || !queue.isEmpty()) {
         var first = queue.poll(100, TimeUnit.MILLISECONDS);
         if (first != null) {
-          group.add(first);
+          batch.add(first);
         }
-        yieldToADeletion(group);
+        waitForDeletion(batch);
         if (isDown && !closed && hasPassed(RETRY_PAUSE, failedAt)) {
           probe();
         }
-        queue.drainTo(group, LARGEST_GROUP - group.size());
-        if (group.isEmpty()) {
+        queue.drainTo(batch, MAX_BATCH_SIZE - batch.size());
+        if (batch.isEmpty()) {
           writer.closeUnless(today());
         } else {
-          write(group);
+          write(batch);
         }
       }
     } catch (InterruptedException unexpected) {
@@ -164,22 +164,22 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /** Writes a batch of messages, completes or fails the future of each, and clears the list. */
-  private void write(List<Waiting> group) {
+  private void write(List<Waiting> batch) {
     try {
       if (!isDown) {
-        writer.write(today(), day -> day.append(group.stream().map(Waiting::message).toList()));
-        group.forEach(each -> each.stored().complete(null));
-        group.clear();
+        writer.write(today(), day -> day.append(batch.stream().map(Waiting::message).toList()));
+        batch.forEach(each -> each.stored().complete(null));
+        batch.clear();
       }
     } catch (SQLException | RuntimeException failure) {
       fail(failure);
     }
-    refuse(group);
+    refuse(batch);
   }
 
-  private static void refuse(List<Waiting> group) {
-    group.forEach(each -> each.stored().completeExceptionally(new NotStored("the store is down")));
-    group.clear();
+  private static void refuse(List<Waiting> batch) {
+    batch.forEach(each -> each.stored().completeExceptionally(new NotStored("the store is down")));
+    batch.clear();
   }
 
   private void fail(Exception failure) {
@@ -210,7 +210,7 @@ public final class MessageStore implements Destination, AutoCloseable {
    * that takes too long. Afterward reopens the file at once, because the open file keeps a second
    * collector out.
    */
-  private void yieldToADeletion(List<Waiting> group) throws InterruptedException {
+  private void waitForDeletion(List<Waiting> batch) throws InterruptedException {
     if (!data.writingLock().isTaken()) {
       return;
     }
@@ -219,13 +219,13 @@ public final class MessageStore implements Destination, AutoCloseable {
     var began = System.nanoTime();
     while (data.writingLock().isTaken() && !(closed && isDown)) {
       TimeUnit.MILLISECONDS.sleep(50);
-      if (!isDown && hasPassed(LONG_DELETION, began)) {
+      if (!isDown && hasPassed(DELETION_TIMEOUT, began)) {
         isDown = true;
         LOG.warn("A deletion has today's file. Messages get 503 until it is done");
       }
       if (isDown) {
-        queue.drainTo(group);
-        refuse(group);
+        queue.drainTo(batch);
+        refuse(batch);
       }
     }
     if (!closed) {

@@ -19,13 +19,13 @@ import tools.jackson.core.JacksonException;
  */
 final class OpenDayEraser {
   /** Rows are read in batches, because DuckDB's driver holds a whole result in memory. */
-  private static final int AT_A_TIME = 5_000;
+  private static final int BATCH_SIZE = 5_000;
 
   /**
    * How long to wait for a collector to close the day's file. It needs under a second unless it is
    * busy.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
 
   private final DataFolder data;
   private final LocalDate day;
@@ -48,7 +48,7 @@ final class OpenDayEraser {
     try (var connection = connect()) {
       position = TopicPosition.of(connection);
       var last = lastRow(connection);
-      for (var from = 0L; from <= last; from += AT_A_TIME) {
+      for (var from = 0L; from <= last; from += BATCH_SIZE) {
         messages += read(connection, from).stream().filter(selection::matches).count();
       }
     } catch (JacksonException damaged) {
@@ -74,7 +74,7 @@ final class OpenDayEraser {
       try (var old = DayFile.write(file, data.scratch());
           var kept = OpenDay.open(data, day, rest)) {
         var last = lastRow(old);
-        for (var from = 0L; from <= last; from += AT_A_TIME) {
+        for (var from = 0L; from <= last; from += BATCH_SIZE) {
           kept.append(
               read(old, from).stream()
                   .filter(each -> selection instanceof Selection.Fields || !selection.matches(each))
@@ -97,7 +97,7 @@ final class OpenDayEraser {
   }
 
   private Connection connect() throws SQLException, IOException, InterruptedException {
-    var until = Instant.now().plus(PATIENCE);
+    var until = Instant.now().plus(OPEN_TIMEOUT);
     while (true) {
       try {
         return DayFile.read(file, data.scratch());
@@ -126,7 +126,7 @@ final class OpenDayEraser {
   private static List<StoredMessage> read(Connection connection, long from) throws SQLException {
     var sql =
         "SELECT product, node, body FROM messages WHERE rowid >= %s AND rowid < %s ORDER BY rowid"
-            .formatted(from, from + AT_A_TIME);
+            .formatted(from, from + BATCH_SIZE);
     return Records.of(StoredMessage.class, Relation.of(connection, sql));
   }
 }

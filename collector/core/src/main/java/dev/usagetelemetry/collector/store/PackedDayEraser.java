@@ -128,7 +128,7 @@ final class PackedDayEraser {
   }
 
   private DeletedFields deleted() {
-    return selection instanceof Selection.Fields some ? some.fields() : DeletedFields.NONE;
+    return selection instanceof Selection.Fields selected ? selected.fields() : DeletedFields.NONE;
   }
 
   private static String list(List<String> values) {

@@ -42,9 +42,9 @@ final class ParquetWriter {
    * The zstd level for a file that is kept. A temporary copy is soon rewritten, and uses a faster
    * level.
    */
-  private static final int SMALL = 9;
+  private static final int ZSTD_LEVEL_SMALL = 9;
 
-  private static final int FAST = 1;
+  private static final int ZSTD_LEVEL_FAST = 1;
 
   /**
    * A sort order that puts the nodes of a cluster next to each other. They list the same member
@@ -52,10 +52,10 @@ final class ParquetWriter {
    */
   private static final String BY_CLUSTER = "list_min(map_keys(gossip)), node";
 
-  private static final int ROWS_IN_A_GROUP = 122_880;
+  private static final int ROW_GROUP_SIZE = 122_880;
 
   /** Limits a Parquet row group with many columns, because a whole group is held in memory. */
-  private static final int CELLS_IN_A_WIDE_GROUP = 4_000_000;
+  private static final int MAX_CELLS_PER_ROW_GROUP = 4_000_000;
 
   private final DataFolder data;
   private final Products products;
@@ -89,7 +89,7 @@ final class ParquetWriter {
           unknown.add(id);
         }
       }
-      TopicPosition.of(connection).keepIn(data);
+      TopicPosition.of(connection).mergeIntoPackedDays(data);
     }
     if (unknown.isEmpty()) {
       data.removeOpenDay(day);
@@ -134,7 +134,7 @@ final class ParquetWriter {
     var messages =
         "(SELECT node, body, rowid AS place FROM messages WHERE %s AND %s)"
             .formatted(isOwn, range.condition());
-    var shape = Shape.of(product);
+    var shape = MessageShape.of(product);
     var merged = MergedMessages.of(connection, product, messages, older, shape::addKeys);
     Rows.visit(
         connection,
@@ -169,7 +169,7 @@ final class ParquetWriter {
           connection,
           query,
           columns.count(),
-          to.startsWith(data.scratch()) ? FAST : SMALL,
+          to.startsWith(data.scratch()) ? ZSTD_LEVEL_FAST : ZSTD_LEVEL_SMALL,
           incomplete);
       DurableFile.move(incomplete, to);
     } finally {
@@ -186,16 +186,16 @@ final class ParquetWriter {
         connection,
         "SELECT %s FROM %s".formatted(String.join(", ", columns), from),
         columns.size(),
-        SMALL,
+        ZSTD_LEVEL_SMALL,
         file);
   }
 
   private static void write(Connection connection, String query, int columns, int level, Path file)
       throws SQLException {
-    var inAGroup =
-        columns > DuckDb.MANY_COLUMNS ? CELLS_IN_A_WIDE_GROUP / columns : ROWS_IN_A_GROUP;
+    var rowGroupSize =
+        columns > DuckDb.MANY_COLUMNS ? MAX_CELLS_PER_ROW_GROUP / columns : ROW_GROUP_SIZE;
     try (var statement = connection.createStatement()) {
-      statement.execute(COPY.formatted(query, DuckDb.quoteLiteral(file), level, inAGroup));
+      statement.execute(COPY.formatted(query, DuckDb.quoteLiteral(file), level, rowGroupSize));
     }
   }
 }

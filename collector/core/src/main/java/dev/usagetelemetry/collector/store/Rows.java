@@ -12,7 +12,7 @@ import tools.jackson.core.JacksonException;
 public final class Rows {
 
   /** Large tables are read in batches, because DuckDB's driver holds a whole result in memory. */
-  private static final int AT_A_TIME = 10_000;
+  private static final int BATCH_SIZE = 10_000;
 
   /** The rows of a table whose {@code rowid} is at least {@code from}, and less than {@code to}. */
   record Range(long from, long to) {
@@ -48,8 +48,8 @@ public final class Rows {
       Range range,
       Visitor visitor)
       throws SQLException {
-    for (var from = range.from(); from < range.to(); from += AT_A_TIME) {
-      var portion = new Range(from, Math.min(from + AT_A_TIME, range.to()));
+    for (var from = range.from(); from < range.to(); from += BATCH_SIZE) {
+      var portion = new Range(from, Math.min(from + BATCH_SIZE, range.to()));
       var sql =
           "SELECT %s FROM %s WHERE %s AND %s ORDER BY rowid"
               .formatted(columns, table, condition, portion.condition());
@@ -68,12 +68,12 @@ public final class Rows {
       throws SQLException {
     var rows = new ArrayList<List<@Nullable Object>>();
     try (var statement = connection.createStatement();
-        var answer = statement.executeQuery(sql)) {
-      var width = answer.getMetaData().getColumnCount();
-      while (answer.next()) {
+        var result = statement.executeQuery(sql)) {
+      var width = result.getMetaData().getColumnCount();
+      while (result.next()) {
         var row = new ArrayList<@Nullable Object>();
         for (var column = 1; column <= width; column++) {
-          row.add(answer.getObject(column));
+          row.add(result.getObject(column));
         }
         rows.add(row);
       }

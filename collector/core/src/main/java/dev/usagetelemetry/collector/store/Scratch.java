@@ -21,7 +21,7 @@ import java.util.Comparator;
 public final class Scratch {
 
   static final String LOCK = "lock";
-  private static final Duration ABANDONED = Duration.ofDays(1);
+  private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
   private final Path folder;
 
@@ -57,7 +57,7 @@ public final class Scratch {
    *
    * @param others the parent folder to use in that case
    */
-  static Scratch ofAReader(Path others) {
+  static Scratch forReader(Path others) {
     try {
       if (LibraryLoader.isNeeded() && Files.isWritable(requireNonNull(others.getParent()))) {
         var isFirst = Files.notExists(others);
@@ -66,18 +66,18 @@ public final class Scratch {
           Ownership.makeReadable(others, others.getParent());
           Ownership.makeReadable(others.resolve(LOCK), others.getParent());
         }
-        removeAtTheEnd(scratch.folder);
+        removeAtExit(scratch.folder);
         return scratch;
       }
       var own = Files.createTempDirectory("telemetry");
-      removeAtTheEnd(own);
+      removeAtExit(own);
       return among(own);
     } catch (IOException nowhere) {
       throw new UncheckedIOException(nowhere);
     }
   }
 
-  private static void removeAtTheEnd(Path folder) {
+  private static void removeAtExit(Path folder) {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> removeIfPossible(folder)));
   }
 
@@ -111,7 +111,7 @@ public final class Scratch {
     if (!Files.exists(folder.resolve(LOCK))) {
       // Earlier releases made scratch folders without a lock file, so judge this folder by its age.
       var last = Files.getLastModifiedTime(folder).toInstant();
-      return last.isBefore(Instant.now().minus(ABANDONED));
+      return last.isBefore(Instant.now().minus(ABANDONED_AFTER));
     }
     try (var lock = open(folder.resolve(LOCK));
         var free = lock.tryLock()) {

@@ -20,7 +20,7 @@ public sealed interface Selection {
    * Returns strings of which each selected message contains at least one, for searching damaged
    * files as plain text. The list is empty if whole days are selected.
    */
-  List<String> signs();
+  List<String> searchStrings();
 
   boolean concerns(String product);
 
@@ -37,7 +37,7 @@ public sealed interface Selection {
   record Messages(String product, Set<LocalDate> days, Set<String> versions, Set<UUID> receipts)
       implements Selection {
     @Override
-    public List<String> signs() {
+    public List<String> searchStrings() {
       return values().values().stream().flatMap(List::stream).toList();
     }
 
@@ -121,7 +121,7 @@ public sealed interface Selection {
     }
 
     @Override
-    public List<String> signs() {
+    public List<String> searchStrings() {
       return fields.names().stream()
           .map(name -> name.substring(name.lastIndexOf('.') + 1) + '"')
           .toList();

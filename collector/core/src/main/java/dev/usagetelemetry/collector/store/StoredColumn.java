@@ -19,10 +19,10 @@ import java.util.Set;
 record StoredColumn(String sentAs, String type) {
   static StoredColumn of(List<String> path, Kind kind) {
     return new StoredColumn(
-        String.join(".", path), kind == Kind.TIME_SPAN ? "BIGINT" : typeInAMessage(path, kind));
+        String.join(".", path), kind == Kind.TIME_SPAN ? "BIGINT" : typeInMessage(path, kind));
   }
 
-  static String typeInAMessage(List<String> path, Kind kind) {
+  static String typeInMessage(List<String> path, Kind kind) {
     return kind == Kind.MAP && path.equals(List.of("gossip")) ? "MAP(UUID, VARCHAR)" : kind.type();
   }
 

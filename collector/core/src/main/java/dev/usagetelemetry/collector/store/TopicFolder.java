@@ -39,7 +39,7 @@ public final class TopicFolder implements TopicStore {
   @Override
   public void store(List<TopicRecord> records) throws NotStored {
     requireNoDeletion();
-    if (writer.hasLostItsFile()) {
+    if (writer.closeIfFileLost()) {
       throw new NotStored("a day has lost its file, so its messages are read again");
     }
     try {
@@ -59,7 +59,7 @@ public final class TopicFolder implements TopicStore {
       hasFailed = false;
     } catch (SQLException | IOException failure) {
       hasFailed = true;
-      throw later(failure);
+      throw retryable(failure);
     }
   }
 
@@ -102,7 +102,7 @@ public final class TopicFolder implements TopicStore {
     try {
       return position.rewind(topic);
     } catch (SQLException | IOException failure) {
-      throw later(failure);
+      throw retryable(failure);
     }
   }
 
@@ -111,16 +111,16 @@ public final class TopicFolder implements TopicStore {
     try {
       return new FolderPosition(data, writer, LocalDate.now(clock));
     } catch (SQLException failure) {
-      throw later(failure);
+      throw retryable(failure);
     }
   }
 
   @Override
   public void skipTo(TopicPosition position) throws NotStored {
     try {
-      position.keepIn(data);
+      position.mergeIntoPackedDays(data);
     } catch (IOException failure) {
-      throw later(failure);
+      throw retryable(failure);
     }
   }
 
@@ -150,7 +150,7 @@ public final class TopicFolder implements TopicStore {
       // Close the day's file, because the list of deleted fields is read only when it is opened.
       writer.close();
     } catch (IOException failure) {
-      throw later(failure);
+      throw retryable(failure);
     }
   }
 
@@ -168,7 +168,7 @@ public final class TopicFolder implements TopicStore {
    * will need today's file.
    */
   @Override
-  public void rest() {
+  public void releaseFiles() {
     if (data.writingLock().isTaken()) {
       writer.close();
     }
@@ -182,7 +182,7 @@ public final class TopicFolder implements TopicStore {
     }
   }
 
-  private NotStored later(Exception failure) {
+  private NotStored retryable(Exception failure) {
     return new NotStored(
         failure instanceof SQLException ofDay && DayFile.isInUse(ofDay)
             ? "another process has the file of a day"

@@ -28,7 +28,7 @@ public record TopicPosition(Map<String, Long> next) {
   static final String TABLE =
       "CREATE TABLE IF NOT EXISTS topic_position (partition VARCHAR NOT NULL, next BIGINT NOT NULL)";
 
-  private static final String HEAD =
+  private static final String HEADER =
       "# Format 1. How far the packed days reach: TOPIC-ID/PARTITION=NEXT-OFFSET";
   private static final Pattern ENTRY = Pattern.compile("([^\\s=]+)=(\\d{1,18})");
 
@@ -106,16 +106,16 @@ public record TopicPosition(Map<String, Long> next) {
    * Merges this position into {@code topic-position.txt}, so that it survives the removal of the
    * day's DuckDB file.
    */
-  void keepIn(DataFolder data) throws IOException {
-    changeOfPackedDays(data, before -> before.with(this));
+  void mergeIntoPackedDays(DataFolder data) throws IOException {
+    updatePackedDays(data, before -> before.with(this));
   }
 
   /** Lowers the offsets in {@code topic-position.txt} that are higher than this position's. */
   void limitPackedDays(DataFolder data) throws IOException {
-    changeOfPackedDays(data, before -> before.atMost(this));
+    updatePackedDays(data, before -> before.atMost(this));
   }
 
-  private static void changeOfPackedDays(DataFolder data, UnaryOperator<TopicPosition> change)
+  private static void updatePackedDays(DataFolder data, UnaryOperator<TopicPosition> change)
       throws IOException {
     synchronized (TopicPosition.class) {
       var before = ofPackedDays(data);
@@ -123,7 +123,7 @@ public record TopicPosition(Map<String, Long> next) {
       if (!after.equals(before)) {
         data.replace(
             data.topicPosition(),
-            Stream.concat(Stream.of(HEAD), after.entries().stream()).toList());
+            Stream.concat(Stream.of(HEADER), after.entries().stream()).toList());
       }
     }
   }

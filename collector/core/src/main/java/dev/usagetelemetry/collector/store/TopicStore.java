@@ -71,7 +71,7 @@ public interface TopicStore extends AutoCloseable {
    * Releases the files that are not needed for the next message, so that other processes can open
    * them.
    */
-  default void rest() {}
+  default void releaseFiles() {}
 
   @Override
   void close();

@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 final class WriteAheadLog {
 
-  private static final int HEAD = 16;
+  private static final int ENTRY_HEADER_BYTES = 16;
 
   private WriteAheadLog() {}
 
@@ -25,12 +25,12 @@ final class WriteAheadLog {
    */
   static byte[] without(long content, Path log) throws IOException {
     var bytes = Files.readAllBytes(log);
-    var start = Math.toIntExact(Math.max(0, Math.min(content, bytes.length) - HEAD));
+    var start = Math.toIntExact(Math.max(0, Math.min(content, bytes.length) - ENTRY_HEADER_BYTES));
     var end = bytes.length;
-    if (start + HEAD <= bytes.length) {
+    if (start + ENTRY_HEADER_BYTES <= bytes.length) {
       var length = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(start);
-      if (length >= 0 && length < bytes.length - start - HEAD) {
-        end = Math.toIntExact(start + HEAD + length);
+      if (length >= 0 && length < bytes.length - start - ENTRY_HEADER_BYTES) {
+        end = Math.toIntExact(start + ENTRY_HEADER_BYTES + length);
       }
     }
     var rest = Arrays.copyOf(bytes, start + bytes.length - end);

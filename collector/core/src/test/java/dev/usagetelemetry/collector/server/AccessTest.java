@@ -43,7 +43,7 @@ class AccessTest {
   @Test
   void ten_wrong_guesses_lock_an_address_out_for_the_rest_of_the_minute() {
     var clock = new HandTurnedClock("2026-11-27T12:00:00Z");
-    var guesses = new Guesses(clock);
+    var guesses = new GuessLimiter(clock);
     for (var guess = 0; guess < 10; guess++) {
       assertThat(guesses.allow("a", "right")).isTrue();
       guesses.countWrong("a", "guess " + guess);
@@ -57,7 +57,7 @@ class AccessTest {
 
   @Test
   void an_old_token_locks_out_only_itself() {
-    var guesses = new Guesses(new HandTurnedClock("2026-11-27T12:00:00Z"));
+    var guesses = new GuessLimiter(new HandTurnedClock("2026-11-27T12:00:00Z"));
     IntStream.range(0, 100).forEach(each -> guesses.countWrong("a", "old"));
 
     assertThat(guesses.allow("a", "old")).isFalse();

@@ -26,7 +26,7 @@ public final class Fleet {
    * Generates a fleet for the days from {@code first} to {@code last}.
    *
    * @param products the first product gets half of the nodes, the second half of the rest, and so
-   * on
+   *     on
    * @param nodes the number of nodes on the first day, not counting short-lived installations
    */
   public static Fleet of(

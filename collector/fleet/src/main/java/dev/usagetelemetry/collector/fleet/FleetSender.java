@@ -24,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FleetSender {
 
-  private static final int AT_A_TIME = 16;
+  private static final int THREADS = 16;
   private static final int TIMEOUT_MILLIS = 10_000;
 
   private final URI to;
   private final Instant until;
-  private final Map<Integer, LongAdder> answers = new ConcurrentSkipListMap<>();
+  private final Map<Integer, LongAdder> countsByStatus = new ConcurrentSkipListMap<>();
 
   /**
    * Creates a sender for the collector at {@code to}.
    *
-   * @param bound the time from now after which nothing more is sent
+   * @param timeLimit the time from now after which nothing more is sent
    * @throws IllegalArgumentException if the URL is on another machine
    */
-  public FleetSender(URI to, Duration bound) throws IOException {
+  public FleetSender(URI to, Duration timeLimit) throws IOException {
     requireThisMachine(to);
     System.setProperty("http.keepAlive", "false");
     this.to = to;
-    this.until = Instant.now().plus(bound);
+    this.until = Instant.now().plus(timeLimit);
   }
 
   /**
@@ -67,8 +67,8 @@ public final class FleetSender {
    */
   public Map<Integer, LongAdder> send(Fleet fleet, LocalDate day) throws InterruptedException {
     var reports = fleet.reports(day).iterator();
-    var senders = Executors.newFixedThreadPool(AT_A_TIME);
-    for (var sender = 0; sender < AT_A_TIME; sender++) {
+    var senders = Executors.newFixedThreadPool(THREADS);
+    for (var sender = 0; sender < THREADS; sender++) {
       senders.execute(
           () -> {
             for (var report = next(reports);
@@ -80,7 +80,7 @@ public final class FleetSender {
     }
     senders.shutdown();
     senders.awaitTermination(1, TimeUnit.HOURS);
-    return answers;
+    return countsByStatus;
   }
 
   private static @Nullable Report next(Iterator<Report> reports) {
@@ -90,7 +90,7 @@ public final class FleetSender {
   }
 
   private void count(int status) {
-    answers.computeIfAbsent(status, none -> new LongAdder()).increment();
+    countsByStatus.computeIfAbsent(status, none -> new LongAdder()).increment();
   }
 
   private int post(String product, String message) {

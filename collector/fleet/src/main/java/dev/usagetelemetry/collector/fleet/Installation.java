@@ -41,16 +41,16 @@ record Installation(
    * The mean days from a release until an installation upgrades to it. Each installation gets one
    * of these values at random, from eager to idle.
    */
-  private static final List<Integer> HABITS = List.of(5, 25, 25, 60, 60, 150, 700);
+  private static final List<Integer> MEAN_UPGRADE_DELAYS = List.of(5, 25, 25, 60, 60, 150, 700);
 
   /** Returns whether this installation runs for only some hours of one day, as in a test run. */
-  boolean isTest() {
+  boolean isShortLived() {
     return first == planned;
   }
 
   /** Returns whether this installation sends ids. A small share of operators switch ids off. */
   boolean hasIds() {
-    return Chance.of(seed, IDS) >= WITHOUT_IDS;
+    return SeededRandom.of(seed, IDS) >= WITHOUT_IDS;
   }
 
   /**
@@ -60,7 +60,7 @@ record Installation(
   long last() {
     var taken = taken(SyntheticRelease.BAD, 0);
     var ran = taken <= planned && release(taken, 0) == SyntheticRelease.BAD;
-    return ran && Chance.of(seed, LEAVES) < LEAVE_AFTER_BAD_RELEASE
+    return ran && SeededRandom.of(seed, LEAVES) < LEAVE_AFTER_BAD_RELEASE
         ? Math.min(planned, taken + ROLLING_DAYS)
         : planned;
   }
@@ -88,9 +88,10 @@ record Installation(
     if (date <= first || release == releases.size() - 1) {
       return first;
     }
-    var habit = HABITS.get(Chance.below(HABITS.size(), seed, HABIT));
+    var habit =
+        MEAN_UPGRADE_DELAYS.get(SeededRandom.below(MEAN_UPGRADE_DELAYS.size(), seed, HABIT));
     return date
-        + (long) Chance.wait(habit, seed, RELEASES + release)
+        + (long) SeededRandom.wait(habit, seed, RELEASES + release)
         + (long) ROLLING_DAYS * node / size;
   }
 

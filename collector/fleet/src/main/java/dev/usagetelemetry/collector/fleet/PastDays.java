@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 public final class PastDays {
 
-  private static final int AT_A_TIME = 1_000;
+  private static final int BATCH_SIZE = 1_000;
 
   private final MessageReader reader;
   private final DayStore store;
@@ -58,11 +58,11 @@ public final class PastDays {
   private void store(Fleet fleet, LocalDate day)
       throws RefusedRequest, NotStored, SQLException, IOException, InterruptedException {
     store.begin(day);
-    var messages = new ArrayList<StoredMessage>(AT_A_TIME);
+    var messages = new ArrayList<StoredMessage>(BATCH_SIZE);
     for (var reports = fleet.reports(day).iterator(); reports.hasNext(); ) {
       var report = reports.next();
       messages.add(reader.read(report.product().id(), report.message().getBytes(UTF_8)));
-      if (messages.size() == AT_A_TIME) {
+      if (messages.size() == BATCH_SIZE) {
         store.store(day, messages);
         messages.clear();
       }

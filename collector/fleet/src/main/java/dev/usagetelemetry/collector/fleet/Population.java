@@ -15,20 +15,20 @@ final class Population {
   /** The distribution of installation sizes, in nodes. Most installations are a single server. */
   private static final List<Integer> SIZES = List.of(1, 1, 1, 1, 1, 1, 1, 1, 2, 3, 3, 3, 5, 7);
 
-  private static final int LARGEST = 40;
-  private static final double LARGE = 0.01;
+  private static final int MAX_SIZE = 40;
+  private static final double LARGE_SHARE = 0.01;
 
-  private static final double MEAN_LIFE = 1_000;
+  private static final double MEAN_LIFE_DAYS = 1_000;
 
-  private static final double MEAN_AGE = 300;
+  private static final double MEAN_AGE_DAYS = 300;
 
   /** The number of lasting installations that join each day, per node of the first day. */
-  private static final double JOIN = 0.001;
+  private static final double JOIN_RATE = 0.001;
 
   /** The number of short-lived installations on a working day, per node of the first day. */
-  private static final double TEST = 0.015;
+  private static final double SHORT_LIVED_RATE = 0.015;
 
-  private static final double TEST_ON_WEEKEND = 0.003;
+  private static final double SHORT_LIVED_WEEKEND_RATE = 0.003;
 
   private final Product product;
   private final long seed;
@@ -38,7 +38,7 @@ final class Population {
 
   private Population(Product product, long seed, LocalDate first, LocalDate last) {
     this.product = product;
-    this.seed = Chance.bits(seed, product.id().hashCode());
+    this.seed = SeededRandom.bits(seed, product.id().hashCode());
     this.first = first;
     this.releases = SyntheticRelease.of(product.id(), last);
   }
@@ -53,9 +53,9 @@ final class Population {
     var population = new Population(product, seed, first, last);
     population.settle(nodes);
     for (var day = first; !day.isAfter(last); day = day.plusDays(1)) {
-      population.add(day, nodes * JOIN, true);
+      population.add(day, nodes * JOIN_RATE, true);
       var isWeekend = day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) >= 0;
-      population.add(day, nodes * (isWeekend ? TEST_ON_WEEKEND : TEST), false);
+      population.add(day, nodes * (isWeekend ? SHORT_LIVED_WEEKEND_RATE : SHORT_LIVED_RATE), false);
     }
     return List.copyOf(population.installations);
   }
@@ -66,9 +66,9 @@ final class Population {
   private void settle(int nodes) {
     var missing = nodes;
     for (var number = 0; missing > 0; number++) {
-      var chance = Chance.bits(seed, number);
-      var since = 1 + (long) Chance.wait(MEAN_AGE, chance, 0);
-      var until = (long) Chance.wait(MEAN_LIFE, chance, 1);
+      var chance = SeededRandom.bits(seed, number);
+      var since = 1 + (long) SeededRandom.wait(MEAN_AGE_DAYS, chance, 0);
+      var until = (long) SeededRandom.wait(MEAN_LIFE_DAYS, chance, 1);
       var installation =
           new Installation(
               product,
@@ -85,11 +85,11 @@ final class Population {
   }
 
   private void add(LocalDate day, double expected, boolean stays) {
-    var chances = Chance.bits(seed, (stays ? -1L : -1_000_000L) - day.toEpochDay());
-    var count = (int) (expected + Chance.of(chances, 0));
+    var chances = SeededRandom.bits(seed, (stays ? -1L : -1_000_000L) - day.toEpochDay());
+    var count = (int) (expected + SeededRandom.of(chances, 0));
     for (var number = 1; number <= count; number++) {
-      var chance = Chance.bits(chances, number);
-      var days = stays ? 1 + (long) Chance.wait(MEAN_LIFE, chance, 1) : 0;
+      var chance = SeededRandom.bits(chances, number);
+      var days = stays ? 1 + (long) SeededRandom.wait(MEAN_LIFE_DAYS, chance, 1) : 0;
       installations.add(
           new Installation(
               product, chance, size(chance), day.toEpochDay(), day.toEpochDay() + days, releases));
@@ -102,8 +102,8 @@ final class Population {
     if (!hasClusters) {
       return 1;
     }
-    return Chance.of(chance, 2) < LARGE
-        ? 10 + Chance.below(LARGEST - 10, chance, 3)
-        : SIZES.get(Chance.below(SIZES.size(), chance, 3));
+    return SeededRandom.of(chance, 2) < LARGE_SHARE
+        ? 10 + SeededRandom.below(MAX_SIZE - 10, chance, 3)
+        : SIZES.get(SeededRandom.below(SIZES.size(), chance, 3));
   }
 }

@@ -26,17 +26,17 @@ public final class Simulation {
   public record Load(List<Long> minutes) {
 
     /** Returns the average requests per second during the busiest minute. */
-    public double peakASecond() {
+    public double peakPerSecond() {
       return minutes.stream().mapToLong(Long::longValue).max().orElse(0) / (double) MINUTE;
     }
 
     /** Returns the average requests per second over the whole day. */
-    public double meanASecond() {
+    public double meanPerSecond() {
       return minutes.stream().mapToLong(Long::longValue).sum() / (double) DAY;
     }
 
     public double peakOverMean() {
-      return peakASecond() / meanASecond();
+      return peakPerSecond() / meanPerSecond();
     }
   }
 

@@ -11,10 +11,10 @@ import dev.usagetelemetry.collector.schema.Deprecation;
 record SyntheticDeprecation(SyntheticNode node, Deprecation of, long day) {
 
   /** The number of days over which all users abandon a deprecated feature. */
-  private static final double LEAVING = 300;
+  private static final double MIGRATION_DAYS = 300;
 
   /** How many days before the newest release users begin to abandon a deprecated feature. */
-  private static final int ANNOUNCED = 60;
+  private static final int ANNOUNCEMENT_LEAD_DAYS = 60;
 
   boolean isReported() {
     var releases = node.of().releases();
@@ -24,10 +24,10 @@ record SyntheticDeprecation(SyntheticNode node, Deprecation of, long day) {
 
   boolean isUsed() {
     var releases = node.of().releases();
-    var passed = day - releases.get(0).date().toEpochDay() + ANNOUNCED;
+    var passed = day - releases.get(0).date().toEpochDay() + ANNOUNCEMENT_LEAD_DAYS;
     return hasFeature(releases.get(release()))
         && new SyntheticUse(node, of.feature()).isUsed()
-        && Chance.of(node.of().seed(), ~of.feature().hashCode()) >= passed / LEAVING;
+        && SeededRandom.of(node.of().seed(), ~of.feature().hashCode()) >= passed / MIGRATION_DAYS;
   }
 
   private int release() {

@@ -29,10 +29,10 @@ final class SyntheticIds {
     var key =
         node.of().product().idsOutliveProcess()
             ? node.of().seed()
-            : Chance.bits(node.seed(), report.started());
-    var period = Chance.bits(key, Math.floorDiv(report.day(), PERIOD_DAYS));
-    var high = Chance.bits(period, 2L * member);
-    var low = Chance.bits(period, 2L * member + 1);
+            : SeededRandom.bits(node.seed(), report.started());
+    var period = SeededRandom.bits(key, Math.floorDiv(report.day(), PERIOD_DAYS));
+    var high = SeededRandom.bits(period, 2L * member);
+    var low = SeededRandom.bits(period, 2L * member + 1);
     return new UUID((high & ~0xF000L) | 0x8000L, (low & ~(0b11L << 62)) | (0b10L << 62));
   }
 

@@ -127,7 +127,7 @@ final class SyntheticMessage {
 
   /** Returns the number of the cluster's leader node, which is drawn anew every week. */
   private int leader() {
-    return Chance.below(installation.size(), installation.seed(), report.day() / 7);
+    return SeededRandom.below(installation.size(), installation.seed(), report.day() / 7);
   }
 
   private String state(List<String> words, int member) {
@@ -160,11 +160,11 @@ final class SyntheticMessage {
 
   private boolean flag(String column) {
     return switch (column) {
-      case "environment.isContainer" -> container() < (installation.isTest() ? 0.9 : 0.6);
-      case "environment.isKubernetes" -> container() < (installation.isTest() ? 0.1 : 0.35);
+      case "environment.isContainer" -> container() < (installation.isShortLived() ? 0.9 : 0.6);
+      case "environment.isKubernetes" -> container() < (installation.isShortLived() ? 0.1 : 0.35);
       // Each flag is true for a fixed share of installations, from 10% to 80%, derived from its
       // name.
-      default -> ofInstallation(column) < 0.1 + 0.7 * Chance.of(column.hashCode(), 0);
+      default -> ofInstallation(column) < 0.1 + 0.7 * SeededRandom.of(column.hashCode(), 0);
     };
   }
 
@@ -177,13 +177,13 @@ final class SyntheticMessage {
   }
 
   private double ofInstallation(String about) {
-    return Chance.of(installation.seed(), about.hashCode());
+    return SeededRandom.of(installation.seed(), about.hashCode());
   }
 
   private String timeSpan(long seconds) {
     var days = seconds / DAY;
-    var process = Chance.bits(report.node().seed(), report.started());
-    var fraction = Chance.below(10_000_000, process, report.day());
+    var process = SeededRandom.bits(report.node().seed(), report.started());
+    var fraction = SeededRandom.below(10_000_000, process, report.day());
     return (days > 0 ? days + "." : "")
         + "%02d:%02d:%02d.%07d"
             .formatted(seconds / 3600 % 24, seconds / 60 % 60, seconds % 60, fraction);

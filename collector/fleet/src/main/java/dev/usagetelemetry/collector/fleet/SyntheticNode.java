@@ -27,14 +27,15 @@ record SyntheticNode(Installation of, int number) {
    * The possible intervals, in days, between restarts other than for upgrades. Each installation
    * gets one at random.
    */
-  private static final List<Integer> RESTARTS = List.of(1, 7, 30, 30, 90, 90, 90, 400, 400, 400);
+  private static final List<Integer> RESTART_INTERVALS =
+      List.of(1, 7, 30, 30, 90, 90, 90, 400, 400, 400);
 
   /** On one in this many days, a node's reports never arrive. */
   private static final int LOST_ONE_IN = 100;
 
   /** Returns this node's random seed, which depends only on its installation and its number. */
   long seed() {
-    return Chance.bits(of.seed(), 10_000 + number);
+    return SeededRandom.bits(of.seed(), 10_000 + number);
   }
 
   /**
@@ -47,10 +48,10 @@ record SyntheticNode(Installation of, int number) {
       return reports;
     }
     var startsToday = startsOn(day);
-    var ended = startsToday ? second(day) : DAY;
+    var ended = startsToday ? startSecond(day) : DAY;
     if (day > of.first()) {
       var start = lastStartBefore(day);
-      var reportsAt = (second(start) + HOUR) % DAY;
+      var reportsAt = (startSecond(start) + HOUR) % DAY;
       if (reportsAt < ended) {
         reports.add(report(day, start, reportsAt));
       }
@@ -62,36 +63,37 @@ record SyntheticNode(Installation of, int number) {
   }
 
   private boolean isLost(long day) {
-    return Chance.below(LOST_ONE_IN, seed(), LOST + day) == 0;
+    return SeededRandom.below(LOST_ONE_IN, seed(), LOST + day) == 0;
   }
 
   private Report report(long day, long start, int at) {
-    return new Report(this, day, start, (day - start) * DAY + at - second(start));
+    return new Report(this, day, start, (day - start) * DAY + at - startSecond(start));
   }
 
   /** Returns the second of the day at which the node starts, if it starts on that day. */
-  private int second(long day) {
-    return Chance.below(DAY, seed(), STARTS + day);
+  private int startSecond(long day) {
+    return SeededRandom.below(DAY, seed(), STARTS + day);
   }
 
   private boolean startsOn(long day) {
     return day == of.first()
-        || Math.floorMod(day - phase(), every()) == 0
+        || Math.floorMod(day - phase(), restartInterval()) == 0
         || of.taken(of.release(day, number), number) == day;
   }
 
   private long lastStartBefore(long day) {
     var before = day - 1;
-    var planned = before - Math.floorMod(before - phase(), every());
+    var planned = before - Math.floorMod(before - phase(), restartInterval());
     var updated = of.taken(of.release(before, number), number);
     return Math.max(of.first(), Math.max(planned, updated));
   }
 
-  private int every() {
-    return RESTARTS.get(Chance.below(RESTARTS.size(), of.seed(), 10 + HABIT));
+  private int restartInterval() {
+    return RESTART_INTERVALS.get(
+        SeededRandom.below(RESTART_INTERVALS.size(), of.seed(), 10 + HABIT));
   }
 
   private int phase() {
-    return Chance.below(every(), of.seed(), 10 + PHASE);
+    return SeededRandom.below(restartInterval(), of.seed(), 10 + PHASE);
   }
 }

@@ -22,16 +22,16 @@ final class SyntheticSizes {
   /** Returns a realistic value for the numeric field with this column name. */
   long of(String column, Unit unit) {
     var scale = Math.exp(gaussian(installation().seed(), 0));
-    var node = Chance.bits(report.node().seed(), column.hashCode());
+    var node = SeededRandom.bits(report.node().seed(), column.hashCode());
     return switch (column) {
       case "environment.coreCount" ->
           1L << Math.min(6, Math.max(0, Math.round(2 + 1.5 * Math.log(scale))));
       case "environment.totalMemory" ->
-          (1L << (31 + Chance.below(5, node, 0))) - Chance.below(1 << 20, node, 1);
-      case "environment.totalDiskSpace" -> 50_000_000_000L * (1 + Chance.below(20, node, 0));
-      case "environment.maxHeap" -> 1L << (28 + Chance.below(6, installation().seed(), 4));
-      case "environment.socketCount" -> 1 + Chance.below(2, node, 0);
-      case "environment.linuxRelease" -> 9 + Chance.below(3, installation().seed(), 5);
+          (1L << (31 + SeededRandom.below(5, node, 0))) - SeededRandom.below(1 << 20, node, 1);
+      case "environment.totalDiskSpace" -> 50_000_000_000L * (1 + SeededRandom.below(20, node, 0));
+      case "environment.maxHeap" -> 1L << (28 + SeededRandom.below(6, installation().seed(), 4));
+      case "environment.socketCount" -> 1 + SeededRandom.below(2, node, 0);
+      case "environment.linuxRelease" -> 9 + SeededRandom.below(3, installation().seed(), 5);
       case "environment.javaVersion" -> javaVersion();
       case "configuration.clusterSize" -> voters();
       default ->
@@ -66,7 +66,7 @@ final class SyntheticSizes {
    */
   private long javaVersion() {
     var passed = report.day() - installation().releases().get(0).date().toEpochDay();
-    var at = Chance.of(installation().seed(), "java".hashCode()) + passed / 800.0;
+    var at = SeededRandom.of(installation().seed(), "java".hashCode()) + passed / 800.0;
     return at < 0.4 ? 17 : at < 0.85 ? 21 : 25;
   }
 
@@ -79,6 +79,6 @@ final class SyntheticSizes {
   }
 
   private static double gaussian(long seed, long about) {
-    return new SplittableRandom(Chance.bits(seed, about)).nextGaussian();
+    return new SplittableRandom(SeededRandom.bits(seed, about)).nextGaussian();
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
  */
 record SyntheticUse(SyntheticNode node, String feature) {
 
-  private static final List<Integer> USES_A_DAY = List.of(3, 40, 2_000, 100_000);
+  private static final List<Integer> USES_PER_DAY = List.of(3, 40, 2_000, 100_000);
 
   private static final int DAY = 24 * 60 * 60;
 
@@ -16,20 +16,21 @@ record SyntheticUse(SyntheticNode node, String feature) {
    * Returns whether the node's installation uses the feature. All its nodes get the same result.
    */
   boolean isUsed() {
-    return Chance.of(node.of().seed(), feature.hashCode())
-        < 0.1 + 0.7 * Chance.of(feature.hashCode(), 0);
+    return SeededRandom.of(node.of().seed(), feature.hashCode())
+        < 0.1 + 0.7 * SeededRandom.of(feature.hashCode(), 0);
   }
 
   /** Returns how many times a day the node uses the feature. */
   double rate() {
-    var usual = USES_A_DAY.get(Chance.below(USES_A_DAY.size(), feature.hashCode(), 1));
-    return isUsed() ? usual * (0.5 + Chance.wait(1, node.seed(), feature.hashCode())) : 0;
+    var usual = USES_PER_DAY.get(SeededRandom.below(USES_PER_DAY.size(), feature.hashCode(), 1));
+    return isUsed() ? usual * (0.5 + SeededRandom.wait(1, node.seed(), feature.hashCode())) : 0;
   }
 
   /** Returns the number of uses in the time that a report covers, rounded up or down at random. */
   long count(Report report) {
     var chance =
-        Chance.of(Chance.bits(node.seed(), feature.hashCode()), report.day() + report.uptime());
+        SeededRandom.of(
+            SeededRandom.bits(node.seed(), feature.hashCode()), report.day() + report.uptime());
     return (long) (rate() * report.countedFor() / DAY + chance);
   }
 }

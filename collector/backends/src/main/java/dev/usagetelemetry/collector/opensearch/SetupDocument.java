@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
  * The JSON documents that an administrator installs in OpenSearch before the first message is
  * stored.
  */
-public enum Preparation {
+public enum SetupDocument {
   /** The index template, which defines how fields are indexed. */
   TEMPLATE("template"),
   /**
@@ -25,7 +25,7 @@ public enum Preparation {
 
   private final String name;
 
-  Preparation(String name) {
+  SetupDocument(String name) {
     this.name = name;
   }
 
@@ -35,10 +35,10 @@ public enum Preparation {
    */
   public String json(Products products) throws IOException {
     try (var in =
-        requireNonNull(Preparation.class.getResourceAsStream("/opensearch/" + name + ".json"))) {
+        requireNonNull(SetupDocument.class.getResourceAsStream("/opensearch/" + name + ".json"))) {
       var document = JsonMapper.shared().readTree(in);
       if (this == TEMPLATE) {
-        leaveOutNames(document, products);
+        disableMapIndexing(document, products);
       }
       return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document);
     }
@@ -48,7 +48,7 @@ public enum Preparation {
    * Adds rules to the index template that disable indexing of map fields, because each key of a map
    * would become a field of the index.
    */
-  private static void leaveOutNames(JsonNode template, Products products) {
+  private static void disableMapIndexing(JsonNode template, Products products) {
     var rules = (ArrayNode) template.at("/template/mappings/dynamic_templates");
     products.all().stream()
         .flatMap(product -> product.fields().stream())

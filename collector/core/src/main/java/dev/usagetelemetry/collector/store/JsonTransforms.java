@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * json_transform} as possible. A further call is needed to read one path as a second type, or to
  * read two keys that differ only in case.
  */
-final class Transforms {
+final class JsonTransforms {
   private final List<ObjectNode> structures = new ArrayList<>();
 
   /**

@@ -15,7 +15,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Limits how many requests an IP address may send in a minute. Addresses are kept only in memory,
  * for one minute, and hashed with a key that changes each day and is never stored.
  */
-public final class AddressBudget {
+public final class RateLimiter {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final long MINUTE = 60_000;
@@ -24,14 +24,14 @@ public final class AddressBudget {
   /**
    * Bounds the memory: once a minute has this many addresses, further requests share one counter.
    */
-  private static final int MOST_ADDRESSES = 200_000;
+  private static final int MAX_ADDRESSES = 200_000;
 
   /** The request counts of one minute, by hashed address. */
   private record Minute(long number, ConcurrentHashMap<Long, AtomicInteger> counts) {}
 
   private record Key(long day, SecretKeySpec secret) {}
 
-  private final int mostInAMinute;
+  private final int maxPerMinute;
   private final Clock clock;
   private volatile Minute minute = new Minute(-1, new ConcurrentHashMap<>());
   private volatile Key key;
@@ -39,17 +39,17 @@ public final class AddressBudget {
   /**
    * Creates the rate limiter.
    *
-   * @param mostInAMinute the number of requests allowed for each address, or 0 for no limit
+   * @param maxPerMinute the number of requests allowed for each address, or 0 for no limit
    */
-  public AddressBudget(int mostInAMinute, Clock clock) {
-    this.mostInAMinute = mostInAMinute;
+  public RateLimiter(int maxPerMinute, Clock clock) {
+    this.maxPerMinute = maxPerMinute;
     this.clock = clock;
     this.key = newKey(clock.millis() / DAY);
   }
 
   /** Counts a request, and returns whether its address is still within the limit. */
   boolean allows(String address) {
-    return mostInAMinute == 0 || count(address) <= mostInAMinute;
+    return maxPerMinute == 0 || count(address) <= maxPerMinute;
   }
 
   /**
@@ -63,14 +63,14 @@ public final class AddressBudget {
   }
 
   /** Returns whether an address has reached its limit, without counting a request. */
-  public boolean isSpent(String address) {
+  public boolean isAtLimit(String address) {
     var counts = counts();
     var count = counts.isEmpty() ? null : counts.get(name(address, counts));
-    return count != null && count.get() >= mostInAMinute;
+    return count != null && count.get() >= maxPerMinute;
   }
 
   private long name(String address, Map<Long, AtomicInteger> counts) {
-    return counts.size() < MOST_ADDRESSES ? digest(address) : 0L;
+    return counts.size() < MAX_ADDRESSES ? digest(address) : 0L;
   }
 
   private Map<Long, AtomicInteger> counts() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * that it sees to a forwarding header, so the list is read from the right, up to the first address
  * that is not a trusted proxy. A sender can forge everything to the left of that.
  */
-public final class Senders {
+public final class SenderAddresses {
 
   /** Matches the parameter {@code for} of a {@code Forwarded} header (RFC 7239). */
   private static final Pattern FOR =
@@ -21,7 +21,7 @@ public final class Senders {
 
   private final Networks proxies;
 
-  public Senders(Networks proxies) {
+  public SenderAddresses(Networks proxies) {
     this.proxies = proxies;
   }
 
@@ -55,8 +55,8 @@ public final class Senders {
     }
     var hops = new ArrayList<String>();
     for (var element : String.join(",", headers.getAll("Forwarded")).split(",", -1)) {
-      var told = FOR.matcher(element);
-      hops.add(told.find() ? told.group(1).replace("\"", "") : "");
+      var parameter = FOR.matcher(element);
+      hops.add(parameter.find() ? parameter.group(1).replace("\"", "") : "");
     }
     return hops;
   }

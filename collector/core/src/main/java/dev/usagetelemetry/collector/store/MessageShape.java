@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
-import dev.usagetelemetry.collector.schema.Allowed;
+import dev.usagetelemetry.collector.schema.AllowedValues;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * path. It starts with the fields of the product's schema, and adds whatever else the messages
  * have, because the process that accepted them may have had a schema that this process lacks.
  */
-final class Shape {
+final class MessageShape {
   static final String ID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
   /**
@@ -33,19 +33,19 @@ final class Shape {
   private static final Pattern IS_VERSION = Pattern.compile(VERSION);
 
   private final List<String> path;
-  private final @Nullable Allowed allowed;
+  private final @Nullable AllowedValues allowed;
   private final Set<Kind> kinds = new LinkedHashSet<>();
-  private final Map<String, Shape> below = new LinkedHashMap<>();
+  private final Map<String, MessageShape> below = new LinkedHashMap<>();
   private boolean hasUnknown;
 
-  private Shape(List<String> path, @Nullable Allowed allowed) {
+  private MessageShape(List<String> path, @Nullable AllowedValues allowed) {
     this.path = path;
     this.allowed = allowed;
   }
 
   /** Returns the tree of a product's declared fields, before any message is added. */
-  static Shape of(Product product) {
-    var top = new Shape(List.of(), product.allowed());
+  static MessageShape of(Product product) {
+    var top = new MessageShape(List.of(), product.allowed());
     for (var field : product.fields()) {
       var place = top;
       for (var key : field.sentAs()) {
@@ -64,7 +64,7 @@ final class Shape {
     return kinds;
   }
 
-  Collection<Shape> places() {
+  Collection<MessageShape> places() {
     return below.values();
   }
 
@@ -81,11 +81,11 @@ final class Shape {
     return kinds.size() + (below.isEmpty() ? 0 : 1) > 1;
   }
 
-  private Shape below(String key) {
+  private MessageShape below(String key) {
     return below.computeIfAbsent(
         key,
         none ->
-            new Shape(
+            new MessageShape(
                 Stream.concat(path.stream(), Stream.of(key)).toList(),
                 allowed == null ? null : allowed.below(key)));
   }

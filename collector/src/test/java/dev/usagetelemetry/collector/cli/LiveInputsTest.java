@@ -21,7 +21,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
 /** Changed files take effect, and broken ones do not. */
-class NewsTest {
+class LiveInputsTest {
   private static final class Options {
     @Mixin ProductOptions known;
     @Mixin ReleaseOptions releases;
@@ -30,7 +30,7 @@ class NewsTest {
   @TempDir Path folder;
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final HandTurnedClock clock = new HandTurnedClock("2026-11-27T12:00:00Z");
-  private News news;
+  private LiveInputs news;
 
   @BeforeEach
   void start() throws IOException {
@@ -45,7 +45,7 @@ class NewsTest {
             "--versions=" + folder.resolve("versions.txt"),
             "--advisories=shop=" + folder.resolve("osv"));
     news =
-        new News(
+        new LiveInputs(
             options.known.reloaded(DataFolder.in(folder.resolve("data")), metrics),
             new ProductChoice(),
             options.releases,

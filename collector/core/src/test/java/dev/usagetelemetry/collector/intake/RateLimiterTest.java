@@ -7,13 +7,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limit of messages per address and minute. */
-class AddressBudgetTest {
+class RateLimiterTest {
 
   private final HandTurnedClock clock = new HandTurnedClock("2026-11-27T23:59:00Z");
 
   @Test
   void eachAddressHasItsOwnBudget() {
-    var budget = new AddressBudget(2, clock);
+    var budget = new RateLimiter(2, clock);
     assertThat(budget.allows("192.0.2.1")).isTrue();
     assertThat(budget.allows("192.0.2.1")).isTrue();
     assertThat(budget.allows("192.0.2.1")).isFalse();
@@ -22,7 +22,7 @@ class AddressBudgetTest {
 
   @Test
   void renewsTheBudgetEachMinuteEvenAtMidnight() {
-    var budget = new AddressBudget(1, clock);
+    var budget = new RateLimiter(1, clock);
     assertThat(budget.allows("192.0.2.1")).isTrue();
     assertThat(budget.allows("192.0.2.1")).isFalse();
     clock.turn(Duration.ofMinutes(1));
@@ -32,7 +32,7 @@ class AddressBudgetTest {
 
   @Test
   void aBudgetOfZeroIsUnlimited() {
-    var budget = new AddressBudget(0, clock);
+    var budget = new RateLimiter(0, clock);
     for (var i = 0; i < 10_000; i++) {
       assertThat(budget.allows("192.0.2.1")).isTrue();
     }

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.server;
 
-import dev.usagetelemetry.collector.intake.AddressBudget;
+import dev.usagetelemetry.collector.intake.RateLimiter;
 import java.time.Clock;
 
 /**
@@ -8,15 +8,15 @@ import java.time.Clock;
  * has its own limit, and counts only once against the address, so that a server with an outdated
  * token does not lock out others behind the same NAT.
  */
-final class Guesses {
-  private static final int MOST_IN_A_MINUTE = 10;
+final class GuessLimiter {
+  private static final int MAX_PER_MINUTE = 10;
 
-  private final AddressBudget different;
-  private final AddressBudget repeated;
+  private final RateLimiter different;
+  private final RateLimiter repeated;
 
-  Guesses(Clock clock) {
-    this.different = new AddressBudget(MOST_IN_A_MINUTE, clock);
-    this.repeated = new AddressBudget(MOST_IN_A_MINUTE, clock);
+  GuessLimiter(Clock clock) {
+    this.different = new RateLimiter(MAX_PER_MINUTE, clock);
+    this.repeated = new RateLimiter(MAX_PER_MINUTE, clock);
   }
 
   /**
@@ -24,7 +24,7 @@ final class Guesses {
    * reply would still reveal that it is right.
    */
   boolean allow(String address, String guess) {
-    return !different.isSpent(address) && !repeated.isSpent(address + "\n" + guess);
+    return !different.isAtLimit(address) && !repeated.isAtLimit(address + "\n" + guess);
   }
 
   void countWrong(String address, String guess) {

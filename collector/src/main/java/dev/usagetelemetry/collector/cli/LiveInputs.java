@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * The current schemas, version lists and advisories of a running collector, reloaded when their
  * files change. A broken file of one kind does not keep the other kinds from being reloaded.
  */
-final class News {
+final class LiveInputs {
   /**
    * A snapshot of the products, version lists, advisories and notices, valid for one day.
    *
@@ -40,7 +40,7 @@ final class News {
   private final List<Consumer<State>> followers = new ArrayList<>();
   private volatile State state;
 
-  News(
+  LiveInputs(
       Reloaded<Products> schemas,
       ProductChoice choice,
       ReleaseOptions releases,

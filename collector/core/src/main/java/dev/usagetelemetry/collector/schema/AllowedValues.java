@@ -22,22 +22,22 @@ import tools.jackson.databind.node.ObjectNode;
  * JSON path. Identical rules of several releases are kept once, so validation does not get slower
  * with the number of releases.
  */
-public final class Allowed {
+public final class AllowedValues {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
   private static final List<String> ANNOTATIONS =
       List.of("description", "deprecated", "$comment", "$defs");
 
-  private final Map<String, Allowed> below = new LinkedHashMap<>();
+  private final Map<String, AllowedValues> below = new LinkedHashMap<>();
   private final Map<JsonNode, Schema> rules = new LinkedHashMap<>();
   private final Set<String> words = new HashSet<>();
   private boolean hasKeys;
 
-  private Allowed() {}
+  private AllowedValues() {}
 
   /** Builds the rules of all releases, and returns the root, which is for a whole message. */
-  static Allowed by(List<ReleaseSchema> releases) {
-    var top = new Allowed();
+  static AllowedValues by(List<ReleaseSchema> releases) {
+    var top = new AllowedValues();
     var compiled = new HashMap<JsonNode, Schema>();
     releases.forEach(release -> top.add(release.document(), release.document(), compiled));
     return top;
@@ -50,7 +50,9 @@ public final class Allowed {
           .path("properties")
           .forEachEntry(
               (key, inner) ->
-                  below.computeIfAbsent(key, none -> new Allowed()).add(inner, document, compiled));
+                  below
+                      .computeIfAbsent(key, none -> new AllowedValues())
+                      .add(inner, document, compiled));
     } else if (schema.has("enum")) {
       schema.path("enum").forEach(word -> words.add(word.stringValue()));
     } else {
@@ -93,7 +95,7 @@ public final class Allowed {
   }
 
   /** Returns the rules for a child key, or null if no release has that key. */
-  public @Nullable Allowed below(String key) {
+  public @Nullable AllowedValues below(String key) {
     return below.get(key);
   }
 

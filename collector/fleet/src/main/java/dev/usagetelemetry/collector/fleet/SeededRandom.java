@@ -4,12 +4,12 @@ package dev.usagetelemetry.collector.fleet;
  * Stateless pseudo-random values that depend only on a seed and a key ({@code about}), so that the
  * days of a synthetic fleet can be generated in any order.
  */
-final class Chance {
+final class SeededRandom {
 
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
   private static final double UNIT = 0x1.0p-53;
 
-  private Chance() {}
+  private SeededRandom() {}
 
   /** Returns 64 pseudo-random bits for a seed and a key, using the SplitMix64 mixing function. */
   static long bits(long seed, long about) {

@@ -11,12 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests whose address counts behind proxies. */
-class SendersTest {
+class SenderAddressesTest {
 
   private static final String X = "X-Forwarded-For";
 
-  private final Senders senders =
-      new Senders(Networks.of(List.of("127.0.0.0/8", "::1", "10.0.0.0/8", "fd00::/8")));
+  private final SenderAddresses senders =
+      new SenderAddresses(Networks.of(List.of("127.0.0.0/8", "::1", "10.0.0.0/8", "fd00::/8")));
 
   private String sender(String peer, String... headers) {
     var all = MultiMap.caseInsensitiveMultiMap();
