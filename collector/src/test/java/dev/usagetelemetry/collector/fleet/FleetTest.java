@@ -151,7 +151,7 @@ class FleetTest {
     for (var day = FIRST; !day.isAfter(LAST); day = day.plusDays(1)) {
       fleet
           .reports(day)
-          .filter(report -> report.node().of().isTest())
+          .filter(report -> report.node().of().isShortLived())
           .forEach(
               report ->
                   days.computeIfAbsent(report.node().seed(), none -> new ArrayList<>())

@@ -84,7 +84,7 @@ public final class Truth {
     var nodes = new HashSet<Long>();
     for (var day = from; !day.isAfter(to); day = day.plusDays(1)) {
       nodes(day)
-          .filter(node -> withTests || !node.of().isTest())
+          .filter(node -> withTests || !node.of().isShortLived())
           .forEach(
               node -> {
                 nodes.add(node.seed());
@@ -117,7 +117,7 @@ public final class Truth {
     for (var day : DaySpan.until(last, 7).dates()) {
       latest.putAll(
           nodes(day)
-              .filter(node -> !node.of().isTest() || day.equals(last))
+              .filter(node -> !node.of().isShortLived() || day.equals(last))
               .collect(
                   toMap(
                       node -> node.of().seed(),
@@ -161,10 +161,11 @@ public final class Truth {
 
   private static long installations(
       List<List<SyntheticDeprecation>> days, Predicate<SyntheticDeprecation> which) {
-    Predicate<SyntheticDeprecation> isTest = each -> each.node().of().isTest();
-    return installations(days.stream().flatMap(List::stream).filter(which.and(isTest.negate())))
+    Predicate<SyntheticDeprecation> isShortLived = each -> each.node().of().isShortLived();
+    return installations(
+            days.stream().flatMap(List::stream).filter(which.and(isShortLived.negate())))
         + days.stream()
-            .mapToLong(day -> installations(day.stream().filter(which.and(isTest))))
+            .mapToLong(day -> installations(day.stream().filter(which.and(isShortLived))))
             .max()
             .orElse(0);
   }
@@ -199,7 +200,7 @@ public final class Truth {
   private Stream<SyntheticUse> uses(String feature, LocalDate day) {
     return fleet
         .running(day)
-        .filter(node -> node.of().product().id().equals(product.id()) && !node.of().isTest())
+        .filter(node -> node.of().product().id().equals(product.id()) && !node.of().isShortLived())
         .map(node -> new SyntheticUse(node, feature));
   }
 

@@ -28,6 +28,7 @@ public final class DocumentReader {
 
   private static final String HITS = "/hits/hits";
 
+  /** An aggregation that lists each product with the days on which it has documents. */
   private static final String DAYS =
       """
       {"size": 0, "aggs": {"product": {"terms": {"field": "product", "size": 1000},

@@ -32,6 +32,10 @@ public final class PackedDays {
 
   private static final String ERA = "\"era of the row\"";
 
+  /**
+   * Lists each Parquet file with a digest of its column names and types, so that files with the
+   * same layout can be read together.
+   */
   private static final String LAYOUTS =
       """
       SELECT file_name, md5(string_agg(concat(name, ' ', type, converted_type), ','))

@@ -20,6 +20,11 @@ import java.util.Optional;
  */
 final class ParquetWriter {
 
+  /**
+   * The query for all rows of a day. It selects the day, the node and the flat columns from the
+   * parsed messages, appends the older rows ({@link #OLDER}) if there are any, and sorts the
+   * result.
+   */
   private static final String ROWS =
       """
       WITH newest AS (%s)
