@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A folder has two packed days and an open one, each with three messages, and a kept schema. */
+@ExpectedWarnings("has lost a value of storage.engine")
 class DeleteCommandTest {
 
   private static final String SCHEMA =

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.MultiMap;
@@ -211,6 +212,7 @@ class BatchTest {
   }
 
   @Test
+  @ExpectedWarnings("has lost a value of configuration.maxThreads")
   void a_record_with_one_bad_value_is_stored_without_it() throws RefusedRequest {
     var batch = read("", logs(RECORD.replace("\"200\"", "\"many\"")).getBytes(UTF_8));
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,7 @@ class MessageReaderTest {
   }
 
   @Test
+  @ExpectedWarnings("A message of kafka has lost a field")
   void unknownFieldsAreDroppedAtEachLevelAndCountedByName() throws RefusedRequest {
     var text =
         BadInputs.GOOD
@@ -94,6 +96,7 @@ class MessageReaderTest {
   }
 
   @Test
+  @ExpectedWarnings("A message of kafka has lost a field")
   void countsAtMostAHundredUnknownFieldsByName() throws RefusedRequest {
     for (var i = 0; i < 150; i++) {
       var text = BadInputs.GOOD.replaceFirst("\\{", "{\"made" + i + "\":1,\"up " + i + "\":1,");
@@ -130,6 +133,7 @@ class MessageReaderTest {
   }
 
   @Test
+  @ExpectedWarnings("has lost a value of version")
   void oneBadValueCostsOnlyThatValue() throws RefusedRequest {
     var inputs = BadInputs.all();
     inputs.keySet().removeIf(name -> !BadInputs.isMessage(name));
@@ -159,6 +163,7 @@ class MessageReaderTest {
   }
 
   @Test
+  @ExpectedWarnings("A message of kafka has lost a field")
   void aSenderCannotFillTheListOfUnknownValues() throws RefusedRequest {
     var text = BadInputs.GOOD.replaceFirst("\\{", "{\"_unknown\":[\"db1\"],");
     assertLosesFields(text, 1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.HandTurnedClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ class ArchiveTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 27);
 
   @Test
+  @ExpectedWarnings({"2026-11-25 was not packed", "2026-11-26 was not packed"})
   void removes_expired_days_even_if_they_could_not_be_packed(@TempDir Path folder)
       throws IOException {
     var data = DataFolder.in(folder);
@@ -125,6 +127,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ExpectedWarnings("2026-11-25 was skipped")
   void a_day_that_cannot_be_read_leaves_the_others_on_the_page(@TempDir Path folder)
       throws Exception {
     var data = DataFolder.in(folder);

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,6 +13,7 @@ class BadDaysTest {
   /** Without the right to mount, a folder in place of DuckDB's log stands in for a full disk. */
   @ParameterizedTest
   @CsvSource({"DIRECTLY, 1", "THROUGH_A_TOPIC, 2", "THROUGH_A_TOPIC, 3"})
+  @ExpectedWarnings(optional = {"are older than --keep P30D", "Messages cannot be stored"})
   void a_folder_has_exactly_what_was_acknowledged(BadDays.Way way, long seed, @TempDir Path disk)
       throws Exception {
     BadDays.FullDisk obstacle =

@@ -4,6 +4,7 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ class DamagedDayTest {
   /** Sectors that were never written, and a flipped bit; counted from the end of the log. */
   @ParameterizedTest
   @ValueSource(ints = {60, 200, 1000, 1500})
+  @ExpectedWarnings("The rest of it is read, and a copy is in")
   void theRestOfATornLogIsReadAndACopyIsKept(int fromEnd) throws IOException, SQLException {
     var log = Path.of(file + ".wal");
     var bytes = Files.readAllBytes(log);
@@ -77,6 +79,7 @@ class DamagedDayTest {
   }
 
   @Test
+  @ExpectedWarnings("The rest of it is read, and it stays as it is")
   void aReaderGetsTheRestOfATornLogAndLeavesItAsItIs() throws IOException, SQLException {
     var log = Path.of(file + ".wal");
     var bytes = Files.readAllBytes(log);
@@ -99,6 +102,7 @@ class DamagedDayTest {
   }
 
   @Test
+  @ExpectedWarnings("The rest of it is read, and a copy is in")
   void aLogThatEndsInZerosLosesOnlyThem() throws IOException, SQLException {
     var log = Path.of(file + ".wal");
     var bytes = Files.readAllBytes(log);
@@ -108,6 +112,7 @@ class DamagedDayTest {
   }
 
   @Test
+  @ExpectedWarnings("was damaged and is now")
   void aFileThatIsNoDatabaseIsSetAside() throws IOException, SQLException {
     Files.writeString(file, "damaged");
     assertThat(messages()).isZero();
@@ -115,6 +120,7 @@ class DamagedDayTest {
   }
 
   @Test
+  @ExpectedWarnings({".damaged. A new one begins", ".damaged.2. A new one begins"})
   void whatIsSetAsideTwiceIsKeptUntilItsDayExpires() throws IOException, SQLException {
     for (var damage : List.of("first", "second")) {
       Files.writeString(file, damage);
@@ -133,6 +139,7 @@ class DamagedDayTest {
   }
 
   @Test
+  @ExpectedWarnings("was older than its file")
   void aLogThatIsLeftFromAnEarlierCopyIsSetAside() throws IOException, SQLException {
     var log = Path.of(file + ".wal");
     var stale = Files.readAllBytes(log);
@@ -156,6 +163,7 @@ class DamagedDayTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot remove an open file")
+  @ExpectedWarnings("was removed or replaced")
   void afterTodaysFileIsRemovedTheNextMessageBeginsAnother() throws Exception {
     try (var store =
         MessageStore.open(

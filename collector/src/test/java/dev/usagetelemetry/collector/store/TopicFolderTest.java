@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.store;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -89,6 +90,7 @@ class TopicFolderTest {
   }
 
   @Test
+  @ExpectedWarnings("2026-11-26.duckdb was damaged and is now")
   void a_damaged_day_is_read_again_once_although_a_later_day_is_open() throws Exception {
     damage(YESTERDAY);
     var topic = new TopicOffsets(at(3), at(30), at(30));
@@ -102,6 +104,7 @@ class TopicFolderTest {
   }
 
   @Test
+  @ExpectedWarnings("2026-11-26.duckdb was damaged and is now")
   void a_damaged_day_is_read_again_although_a_later_day_is_packed() throws Exception {
     pack(TODAY);
     damage(YESTERDAY);
