@@ -64,6 +64,17 @@ var Charts = (function () {
     return Number.isFinite(value) && !Number.isFinite(values[at - 1]) && !Number.isFinite(values[at + 1]);
   }
 
+  // Returns the heights of one band of a stacked chart. A day without any figure is a gap. A version that is
+  // too small to have a number on some days between two others is drawn thin, since it has not disappeared.
+  function stacked(chart, values) {
+    var first = values.findIndex(Number.isFinite);
+    var last = values.map(Number.isFinite).lastIndexOf(true);
+    return values.map(function (value, at) {
+      if (value !== null || !chart.rows[at].some(Number.isFinite)) { return value; }
+      return at > first && at < last ? Math.floor(figures.minGroup / 2) : 0;
+    });
+  }
+
   function overTime(chart, versions) {
     var isStack = chart.kind === 'STACK';
     var names = seriesNames(chart, versions);
@@ -79,9 +90,10 @@ var Charts = (function () {
       yAxis: Object.assign(axes(), { type: 'value', minInterval: 1, splitNumber: 3, axisLabel: { color: css('--soft'), formatter: tick } }),
       series: names.map(function (name) {
         var column = chart.columns.lastIndexOf(name);
-        // A version without a figure is in "other". A day without any is a gap.
-        var values = chart.rows.map(function (row) { return isStack && row.some(Number.isFinite) ? row[column] || 0 : row[column]; });
+        var figuresOfDays = chart.rows.map(function (row) { return row[column]; });
+        var values = isStack ? stacked(chart, figuresOfDays) : figuresOfDays;
         return {
+          tooltip: { valueFormatter: function (value, at) { return value > 0 && figuresOfDays[at] === null ? 'fewer than ' + figures.minGroup : numbers(value); } },
           name: name, type: 'line', stack: isStack && chart.rows.length > 1 ? 'all' : undefined,
           areaStyle: isStack ? { opacity: 0.75 } : hasNames ? undefined : { opacity: 0.12 }, data: values,
           // No line leads to a day between two gaps, so it needs a dot.
@@ -97,27 +109,39 @@ var Charts = (function () {
     return percent <= 0 || percent >= 100 ? percent : Math.max(1, Math.min(99, Math.round(percent)));
   }
 
-  // The count and the percentage of each bar: of installations if their total is given, and else as the chart has them.
-  function shares(chart, installations) {
+  // The count, the total and the percentage of each bar: of installations if their total is given, and else as the chart has them.
+  function shares(chart, installations, product) {
+    var areNodes = chart.rows.every(function (row, at) { return row[1] === (chart.installations || [])[at]; });
     return chart.rows.map(function (row, at) {
-      return installations ? { count: chart.installations[at], percent: 100 * chart.installations[at] / installations } : { count: row[1], percent: row[2] };
+      if (installations && !areNodes) {
+        var count = chart.installations[at];
+        return { count: count, total: installations, percent: count === null ? null : 100 * count / installations };
+      }
+      return { count: row[1], total: installations || total(row, product), percent: row[2], atMost: row[chart.columns.indexOf('percent at most')] };
     });
+  }
+
+  // Returns the total that a row is a share of. A rounded percentage gives only about that total, so the page's own totals come first.
+  function total(row, product) {
+    function sum(counts) { return counts.reduce(function (all, count) { return all + count; }, 0); }
+    var versions = product.charts.find(function (chart) { return chart.id === 'version'; }) || { rows: [] };
+    var active = product.headlines.filter(function (headline) { return headline.id === 'installations' || headline.id === 'tests'; });
+    return [sum(active.map(function (headline) { return headline.number; })), sum(versions.rows.map(function (bar) { return bar[1]; }))]
+      .find(function (all) { return Math.abs(100 * row[1] / all - row[2]) <= 0.1; }) || Math.round(100 * row[1] / row[2]);
   }
 
   // What stands beside a bar: its share, and for a feature or a version how much there is of it.
   function amount(chart, row, share) {
     if (share.percent === null) { return 'fewer than ' + figures.minGroup; }
-    var atMost = row[chart.columns.indexOf('percent at most')];
-    var total = Math.round(100 * share.count / share.percent);
-    var text = figures.minGroup <= 1 && total < FEW ? share.count + ' of ' + total
-      : wholePercent(share.percent) + (Number.isFinite(atMost) ? ' to ' + atMost : '') + '%';
+    var text = figures.minGroup <= 1 && share.total < FEW ? share.count + ' of ' + share.total
+      : wholePercent(share.percent) + (Number.isFinite(share.atMost) ? ' to ' + share.atMost : '') + '%';
     if (chart.kind !== 'SHARES' || row[3] === null) { return text; }
     return text + ', ' + short(row[3]) + (row[4] === null ? '' : ' to ' + short(row[4])) +
       (chart.columns[3] === 'sum' ? ' in all' : ' a day');
   }
 
-  function bars(chart, versions, element) {
-    var all = shares(chart, Number(element.dataset.installations));
+  function bars(chart, versions, element, product) {
+    var all = shares(chart, Number(element.dataset.installations), product);
     var amounts = chart.rows.map(function (row, at) { return amount(chart, row, all[at]); });
     var longest = Math.max.apply(null, amounts.map(function (text) { return text.length; }));
     return {
@@ -132,7 +156,9 @@ var Charts = (function () {
         type: 'bar', name: 'share', barMaxWidth: 18,
         label: { show: true, position: 'right', color: css('--ink'), fontSize: 13, formatter: function (bar) { return amounts[bar.dataIndex]; } },
         data: chart.rows.map(function (row, at) {
-          return { value: all[at].percent || 0, itemStyle: { color: color(row[0], 0, versions), borderRadius: 3 } };
+          // A range is drawn to its middle, so that it can be compared with the bars that have one number.
+          var length = Number.isFinite(all[at].atMost) ? (all[at].percent + all[at].atMost) / 2 : all[at].percent;
+          return { value: length || 0, itemStyle: { color: color(row[0], 0, versions), borderRadius: 3 } };
         })
       }]
     };
@@ -216,7 +242,7 @@ var Charts = (function () {
     echarts.dispose(element);
     var drawing = echarts.init(element, null, { renderer: 'svg' });
     var common = { animation: false, tooltip: tooltip(), aria: { enabled: true }, textStyle: { fontFamily: getComputedStyle(element).fontFamily } };
-    drawing.setOption(Object.assign(common, (isBars ? bars : chart.kind === 'TABLE' ? crossed : overTime)(chart, versions, element)));
+    drawing.setOption(Object.assign(common, (isBars ? bars : chart.kind === 'TABLE' ? crossed : overTime)(chart, versions, element, product)));
     // With it, the picture can shrink to a sheet of paper.
     element.querySelector('svg').setAttribute('viewBox', [0, 0, drawing.getWidth(), drawing.getHeight()].join(' '));
     offer(element, chart, drawing);

@@ -15,7 +15,8 @@ FROM trends WHERE chart = 'installations.weeks' ORDER BY ALL
 
 -- versions: Which versions do the nodes run?
 SELECT product, value AS version, nodes,
-  round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1) AS percent, installations
+  CASE WHEN bool_and(nodes IS NOT NULL) OVER (PARTITION BY product)
+    THEN round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1) END AS percent, installations
 FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
 
 -- deprecations: Can we remove it? Who has used each deprecated feature in the last week?

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.alert;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
@@ -115,15 +117,16 @@ public record Rule(Kind kind, int percent) {
                 .map(Point::figure)
                 .findFirst()
                 .orElse(null);
-        // A number that is hidden now may be all of "other", or just below the threshold.
+        // A number that is hidden now may be all nodes that no series names, or just below the
+        // threshold. If "other" is hidden too, it may have twice the nodes that the series leave.
+        var today = points.stream().filter(point -> point.since().equals(product.day())).toList();
+        var named = today.stream().filter(point -> !point.series().equals(Grouping.OTHER)).toList();
         var other =
-            points.stream()
-                .filter(
-                    point ->
-                        point.since().equals(product.day())
-                            && point.series().equals(Grouping.OTHER))
-                .mapToDouble(point -> point.figure().number().doubleValue())
-                .sum();
+            (requireNonNull(product.nodes()).number().doubleValue()
+                    - named.stream()
+                        .mapToDouble(point -> point.figure().number().doubleValue())
+                        .sum())
+                * (named.size() == today.size() ? 2 : 1);
         var atMost =
             now == null ? Math.max(threshold.minGroup() - 1, other) : now.number().doubleValue();
         if (hasFallen(then.figure().number().doubleValue(), atMost)) {

@@ -2,9 +2,11 @@ package dev.usagetelemetry.collector.estimate;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Messages;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -77,6 +79,38 @@ public final class Installations {
             .max()
             .orElse(0);
     return Estimate.of(busiest, named(span, Population.EVERYBODY) + most.atMostIn(span));
+  }
+
+  /**
+   * Returns the active installations that are not short-lived. Without ids, a server that has just
+   * restarted looks short-lived, and only the estimates of the days know how many such servers
+   * there are.
+   */
+  public Estimate lasting(ActiveInstallations active) {
+    var all = Estimate.of(active.all().atLeast(), active.all().atMost());
+    var atLeast = active.all().atLeast() - active.shortLived().atLeast();
+    var atMost = active.all().atMost() - active.shortLived().atMost();
+    if (!areNamed) {
+      for (var day : active.week().and(data).map(DaySpan::eachDay).orElse(List.of())) {
+        var estimate = in(day, Population.IN_USE);
+        atLeast = Math.max(atLeast, (double) Math.min(all.atLeast(), estimate.atLeast()));
+        atMost = Math.max(atMost, (double) Math.min(all.atMost(), estimate.atMost()));
+      }
+    }
+    return Estimate.of(atLeast, atMost);
+  }
+
+  /**
+   * Returns the factor that scales a sum over some messages of a day to that day's installations.
+   * Without ids, the sum lacks the servers that have just restarted, which are taken to be like the
+   * others.
+   *
+   * @param summed the installations that the summed messages add up to
+   */
+  public double scale(LocalDate day, Population population, double summed) {
+    var estimated = in(DaySpan.day(day), population).atMost();
+    // The estimate is rounded, and parts of installations do not add up exactly.
+    return summed < 1 || Math.abs(estimated - summed) < 1 + 1e-6 ? 1 : estimated / summed;
   }
 
   private double on(DaySpan day, Population population, NamelessNodes nameless) {

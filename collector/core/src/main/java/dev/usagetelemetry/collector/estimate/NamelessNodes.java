@@ -8,7 +8,9 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Estimates how many installations reported on a day without lasting ids, from the ages of their
@@ -31,6 +33,11 @@ import java.util.function.Function;
  * are. The servers in use are the A - F that had been up for a day, and the restarted ones without
  * an older message on that day. The latter are the part 1 - q/2 of all that restart, who are L and
  * about D / (q/2).
+ *
+ * <p>That estimate misses servers that are deployed on each weekday, since their processes never
+ * reach a second report. They show on weekends, as processes that outlive their first day but not
+ * their fourth. So a day has at least the processes that last longer, and as many others as the
+ * weekends around it had.
  */
 final class NamelessNodes {
 
@@ -38,9 +45,11 @@ final class NamelessNodes {
   private static final String DAYS =
       """
     SELECT day,
-      sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
-      sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0))
-    FROM (
+        sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
+        sum(if(age = 3, low, 0)), sum(if(age = 4, low, 0)),
+        sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0)),
+        sum(if(age = 3, high, 0)), sum(if(age = 4, high, 0))
+      FROM (
       SELECT day, uptime // 86400 AS age, sum(_weight) AS low, sum(_max_weight) AS high
       FROM messages GROUP BY 1, 2)
     GROUP BY 1
@@ -52,14 +61,32 @@ final class NamelessNodes {
   /** Parts of installations do not add up exactly. */
   private static final double NONE = 1e-6;
 
-  /** The reports of all processes, and of those in their first, second and third day. */
-  private record Ages(double all, double first, double second, double third) {
+  private static final int WEEK = 7;
 
-    static final Ages NOBODY = new Ages(0, 0, 0, 0);
+  /**
+   * The age in days that a process started on Friday does not reach if it is replaced on Monday.
+   */
+  private static final int LONG_RUNNING = 4;
+
+  /** The reports of all processes, and of those in each of their first five days. */
+  private record Ages(
+      double all, double first, double second, double third, double fourth, double fifth) {
+
+    static final Ages NOBODY = new Ages(0, 0, 0, 0, 0, 0);
 
     Ages plus(Ages other) {
       return new Ages(
-          all + other.all, first + other.first, second + other.second, third + other.third);
+          all + other.all,
+          first + other.first,
+          second + other.second,
+          third + other.third,
+          fourth + other.fourth,
+          fifth + other.fifth);
+    }
+
+    /** Returns the reports of the processes that had been up for so many whole days. */
+    double aged(int days) {
+      return List.of(first, second, third, fourth, fifth).get(days);
     }
   }
 
@@ -86,13 +113,80 @@ final class NamelessNodes {
   /** How many reported on a day. If nobody has ever been up for a day, nobody is a test. */
   double on(LocalDate day, Population population) {
     var ages = days.get(day);
-    if (ages == null
-        || population == Population.EVERYBODY
-        || days.size() == 1
-        || total.first() >= total.all() - NONE) {
+    if (ages == null || days.size() == 1 || total.first() >= total.all() - NONE) {
       return on(day);
     }
-    return Math.min(on(day), inUse(day, ages));
+    var atLeast = Math.min(ages.all(), longRunning(day) + deployedOnWeekdays(day));
+    return Math.max(
+        atLeast,
+        population == Population.EVERYBODY ? on(day) : Math.min(on(day), inUse(day, ages)));
+  }
+
+  /**
+   * Returns the servers whose process runs for longer than a weekend. Those that started on this
+   * day show on the next, and the week before stands in if that day is missing.
+   */
+  private double longRunning(LocalDate day) {
+    var known = days.containsKey(day.plusDays(1)) ? day : day.minusDays(WEEK);
+    var started =
+        days.containsKey(known) && days.containsKey(known.plusDays(1))
+            ? oldAndLongRunning(known.plusDays(1)) - oldAndLongRunning(known)
+            : 0;
+    return oldAndLongRunning(day) + Math.max(0, started);
+  }
+
+  /** A process whose end is not known yet is taken to end like those of a week before. */
+  private double oldAndLongRunning(LocalDate day) {
+    var ages = days.getOrDefault(day, Ages.NOBODY);
+    var count = atLeastOn(day);
+    for (var age = 1; age < LONG_RUNNING; age++) {
+      var weekBefore = endingEarly(day.minusDays(WEEK), age).orElse(ages.aged(age));
+      count -= endingEarly(day, age).orElse(Math.min(ages.aged(age), weekBefore));
+    }
+    return count;
+  }
+
+  /**
+   * Returns how many processes of one age on a day ended before they were long-running; empty if
+   * the days that would tell are missing.
+   */
+  private OptionalDouble endingEarly(LocalDate day, int age) {
+    var ages = days.get(day);
+    for (var later = LONG_RUNNING; ages != null && later >= LONG_RUNNING - 1; later--) {
+      var survivors = days.get(day.plusDays(later - age));
+      if (survivors != null) {
+        return OptionalDouble.of(Math.max(0, ages.aged(age) - survivors.aged(later)));
+      }
+    }
+    return OptionalDouble.empty();
+  }
+
+  /**
+   * Returns the servers that are redeployed except on weekends. Two weeks must both have shown
+   * them, if two are stored, so that a trial of a few days does not turn a week of tests into
+   * servers.
+   */
+  private double deployedOnWeekdays(LocalDate day) {
+    var next = DaySpan.until(day.plusDays(WEEK - 1L), WEEK);
+    var hasNextWeek = days.containsKey(next.to().plusDays(LONG_RUNNING - 1L));
+    var other = hasNextWeek ? next : DaySpan.until(day.minusDays(WEEK), WEEK);
+    var weeks = List.of(DaySpan.until(day, WEEK), other);
+    var whole = weeks.stream().filter(week -> days.containsKey(week.from()));
+    return whole
+        .mapToDouble(this::mostEndingEarly)
+        .min()
+        .orElseGet(() -> mostEndingEarly(new DaySpan(day.minusDays(WEEK), next.to())));
+  }
+
+  private double mostEndingEarly(DaySpan span) {
+    return span.dates().stream()
+        .mapToDouble(
+            day ->
+                IntStream.range(1, LONG_RUNNING)
+                    .mapToDouble(age -> endingEarly(day, age).orElse(0))
+                    .sum())
+        .max()
+        .orElse(0);
   }
 
   /** The servers in use. Where the following days are missing, those before stand in for them. */

@@ -24,20 +24,20 @@ final class Presence {
   private static final String SQL =
       """
       WITH seen AS (
-        SELECT days & %1$s::HUGEINT AS days, old_days AS old, older, weight
+        SELECT days & %1$s::HUGEINT AS days, old_days AS old, older, short_lived, weight
         FROM installations WHERE weight > 0),
       alike AS (
         SELECT days, older, sum(weight) AS n,
           days & ~old AS young,
           young & ~1::HUGEINT AS late,
-          young = days AND bit_count(days) = 1 AS test,
+          short_lived AS test,
           min(days & -days) OVER () AS first_day,
           (days & if(first_day = 1, 1, 3 * first_day)) <> 0 AS at_once,
           ((late & days & -days) <> 0)::INTEGER AS first_starts,
           bit_count(late) AS starts,
           bit_or(days) OVER () AS all_days,
           test OR if((all_days & %2$s::HUGEINT) = %2$s::HUGEINT, (days & %2$s::HUGEINT) = 0, days <= all_days >> 3) AS gone
-        FROM seen WHERE days <> 0 GROUP BY days, old, older)
+        FROM seen WHERE days <> 0 GROUP BY days, old, older, short_lived)
       SELECT span, test, sum(n), sum(n) FILTER (is_first AND NOT older AND NOT at_once),
         sum(n) FILTER (is_first AND NOT older AND at_once), sum(n) FILTER (is_last AND gone),
         sum(n * first_starts), sum(n * (starts - first_starts))

@@ -178,8 +178,8 @@ final class ProductMaker {
     if (product.hasNodes() && product.idsOutliveProcess()) {
       changes.addAll(VanishedNodes.words(messages, versions, threshold));
     }
-    var versionCharts = new VersionCharts(versions, messages.span().to());
-    charts.add(VersionCharts.overTime(versions));
+    var versionCharts = new VersionCharts(versions, messages.span().to(), threshold);
+    charts.add(versionCharts.overTime());
     if (areEnoughActive()) {
       charts.add(versionCharts.now().withInstallations(bars.installationsByVersion()));
     }
@@ -187,15 +187,19 @@ final class ProductMaker {
   }
 
   private @Nullable Exposure addRisks() throws SQLException {
-    var stacks = new Stacks(reporters, products);
+    var stacks = new Stacks(reporters, products, active.nodes());
+    var uncounted = new Stacks(reporters, products, active.uncounted());
     var groups = versions.division().groups();
     var installations = bars.installationsByVersion();
     for (var at = 0; at < groups.size(); at++) {
-      var bar = groups.get(at);
-      stacks.addBar(
-          stack -> versions.barOf(stack.version()).equals(bar.value()),
-          bar.nodes(),
-          installations.isEmpty() ? null : installations.get(at));
+      var bar = groups.get(at).value();
+      var nodes = versions.now().count(bar);
+      if (nodes != null && versions.now().blurred().filter(bar::equals).isEmpty()) {
+        stacks.addBar(
+            stack -> versions.barOf(stack.version()).equals(bar),
+            nodes,
+            installations.isEmpty() ? null : installations.get(at));
+      }
     }
     var support = new SupportHeadlines(stacks, reporters);
     // The versions of servers without a profile are of different products.
@@ -206,12 +210,14 @@ final class ProductMaker {
       support.own().ifPresent(headlines::add);
     }
     support.withComponents().ifPresent(headlines::add);
-    statements.addAll(support.statements());
+    statements.addAll(support.statements(uncounted));
     support.nodes().ifPresent(risk -> risks.put(Inventory.Question.UNSUPPORTED, risk));
     var maker = ExposureMaker.of(stacks, reporters, products);
     maker.ifPresent(each -> risks.put(Inventory.Question.EXPOSED, each.nodes()));
-    maker.flatMap(ExposureMaker::headline).ifPresent(headlines::add);
-    maker.map(ExposureMaker::statements).ifPresent(statements::addAll);
+    var others =
+        ExposureMaker.of(uncounted, reporters, products).flatMap(each -> each.onlyOutside(stacks));
+    maker.flatMap(each -> each.headline(others)).ifPresent(headlines::add);
+    maker.ifPresent(each -> statements.addAll(each.statements(others)));
 
     return maker.map(ExposureMaker::exposure).orElse(null);
   }

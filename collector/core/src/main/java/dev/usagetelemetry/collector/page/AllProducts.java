@@ -13,6 +13,7 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code inventory.html} shows: what runs in the whole fleet, and what needs attention. */
@@ -126,9 +127,21 @@ record AllProducts(Figures figures, Inventory inventory) {
         .toList();
   }
 
+  /** Returns whether a table misses the total, since a chart of a product hides a small group. */
+  boolean isApproximate() {
+    var byVersion = inventory.versions().stream().filter(item -> item.inside() == null);
+    return Stream.of(
+            byVersion.map(Inventory.Item::nodes),
+            inventory.java().stream().map(Inventory.Java::nodes))
+        .anyMatch(nodes -> !figures.threshold().total(nodes.toList()).equals(inventory.nodes()));
+  }
+
   List<JavaLine> javas() {
+    var nodes = inventory.java().stream().map(Inventory.Java::nodes).toList();
     var percents =
-        figures.threshold().percents(inventory.java().stream().map(Inventory.Java::nodes).toList());
+        isApproximate()
+            ? nodes.stream().map(each -> each.percentOf(inventory.nodes())).toList()
+            : figures.threshold().percents(nodes);
     return inventory.java().stream()
         .map(
             java ->

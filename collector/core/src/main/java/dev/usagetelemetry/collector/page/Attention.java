@@ -21,6 +21,8 @@ record Attention(
     List<CanWeRemoveIt.Entry> features,
     boolean isStale) {
 
+  static final String OUTSIDE_THE_TOTAL = "Seen on one day of this week, and not part of the total";
+
   /** More would push the rest off the first screen. */
   private static final int MOST_FEATURES = 2;
 
@@ -65,6 +67,20 @@ record Attention(
         .filter(each -> each.share().isSomebody())
         .map(each -> new Item(kind.name(), tone, amount(each), each.predicate(), detail, figure))
         .ifPresent(to::add);
+    statement(kind)
+        .ifPresent(
+            each ->
+                each.uncounted()
+                    .ifPresent(
+                        others ->
+                            to.add(
+                                new Item(
+                                    "UNCOUNTED",
+                                    Tone.WARNING,
+                                    new Amount(others.number(), others.noun()),
+                                    each.predicate(),
+                                    OUTSIDE_THE_TOTAL,
+                                    "versions"))));
   }
 
   private Optional<Statement> statement(Kind kind) {
@@ -126,12 +142,21 @@ record Attention(
   List<String> allClear() {
     var clear = new ArrayList<String>();
     if (isAllClear(Kind.EXPOSED)) {
-      clear.add("No installation has a known vulnerability");
+      clear.add("No %s has a known vulnerability".formatted(subject(Kind.EXPOSED)));
     }
     if (isAllClear(Kind.LOSING_SUPPORT)) {
-      clear.add("All installations have support for the product and its components");
+      clear.add(
+          "All %ss have support for the product and its components"
+              .formatted(subject(Kind.UNSUPPORTED)));
     }
     return clear;
+  }
+
+  /** An all-clear must not contradict the line about the installations outside the total. */
+  private String subject(Kind kind) {
+    return statement(kind).flatMap(Statement::uncounted).isPresent()
+        ? "active installation"
+        : "installation";
   }
 
   private boolean isAllClear(Kind kind) {

@@ -39,7 +39,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
   }
 
   /** A week in the trend of a feature; its height is in percent of the highest. */
-  record Bar(Week week, Amount amount, long height) {}
+  record Bar(Week week, String amount, long height) {}
 
   /** The users in 7, 30 or 90 days. */
   record Period(Window window) {
@@ -81,7 +81,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
 
     Verdict verdict() {
       var survey = lately().survey();
-      if (survey != null && survey.yes().isSomebody()) {
+      if (feature.uncounted() != null || (survey != null && survey.yes().isSomebody())) {
         return Verdict.IN_USE;
       } else if (feature.lastUse() != null) {
         return isUnused(lately()) ? Verdict.USED_EARLIER : Verdict.UNKNOWN;
@@ -98,6 +98,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
 
     /** It names its total if that is not the page's. */
     Amount amount() {
+      var uncounted = feature.uncounted();
+      if (uncounted != null) {
+        return new Amount(uncounted.number(), uncounted.noun());
+      }
       var amount = amount(lately());
       var unit = format.unit(feature.among());
       var reporting = lately().reporting();
@@ -154,7 +158,9 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     String summary() {
       return feature.title()
           + (feature.removal().isEmpty() ? "" : ", to be removed in " + feature.removal())
-          + (isOfFewerThanAll() ? "; not all report it" : "");
+          + (feature.uncounted() != null
+              ? ". " + Attention.OUTSIDE_THE_TOTAL
+              : isOfFewerThanAll() ? "; not all report it" : "");
     }
 
     private boolean isOfFewerThanAll() {
@@ -186,28 +192,53 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return others == null ? "some" : others.isZero() ? "" : others.toString();
     }
 
-    /** The oldest first; none if only the last week is known, or no week has a share. */
+    /**
+     * Returns the bars, the oldest first; none if only the last week is known, or no week has a
+     * share. A week is drawn as high as the week after it if rounding may explain the difference.
+     */
     List<Bar> bars() {
-      var highest = feature.weeks().stream().mapToDouble(CanWeRemoveIt::percent).max().orElse(0);
+      var levels = new ArrayList<Week>();
+      for (var week : feature.weeks()) {
+        var later = levels.isEmpty() ? week : levels.get(levels.size() - 1);
+        levels.add(
+            week.percent() != null && later.percent() != null && !differ(week, later)
+                ? later
+                : week);
+      }
+      var highest = levels.stream().mapToDouble(CanWeRemoveIt::percent).max().orElse(0);
       var bars = new ArrayList<Bar>();
-      for (var ago = feature.weeks().size() - 1; ago >= 0 && highest > 0; ago--) {
+      for (var ago = levels.size() - 1; ago >= 0 && highest > 0; ago--) {
         var week = feature.weeks().get(ago);
+        var level = levels.get(ago);
+        var words =
+            amount(level).equals(amount(week)) || format.threshold().hidesNothing()
+                ? amount(week).toString()
+                : "about the same as in the week after";
         if (!bars.isEmpty() || (ago > 0 && week.reporting() != null)) {
-          bars.add(new Bar(week, amount(week), Math.round(100 * percent(week) / highest)));
+          bars.add(new Bar(week, words, Math.round(100 * percent(level) / highest)));
         }
       }
       return bars;
     }
 
-    /** Empty if the first week of the trend reads like the last. */
+    private boolean differ(Week one, Week other) {
+      var first = one.survey();
+      var second = other.survey();
+      return first != null
+          && second != null
+          && first.yes().differsFrom(second.yes(), format.threshold());
+    }
+
+    /** Compares the first week of the trend with the last; empty unless they clearly differ. */
     String earlier() {
       var bars = bars();
-      return bars.get(0).amount().equals(amount(lately()))
+      var first = bars.get(0).week();
+      return !differ(first, lately()) || amount(first).equals(amount(lately()))
           ? ""
           : "%s earlier: %s"
               .formatted(
                   bars.size() == 2 ? "A week" : (bars.size() - 1) + " weeks",
-                  bars.get(0).amount().number());
+                  amount(first).number());
     }
   }
 
@@ -219,6 +250,12 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
 
   private static double percent(Week week) {
     var percent = week.percent();
-    return percent == null ? 0 : percent.number().doubleValue();
+    var atMost = week.percentAtMost();
+    // A range is drawn at its middle, since its lower end would look like a fall.
+    return percent == null
+        ? 0
+        : (percent.number().doubleValue()
+                + (atMost == null ? percent : atMost).number().doubleValue())
+            / 2;
   }
 }

@@ -7,6 +7,7 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,12 +72,26 @@ record ChartView(
   /** Whether each bar has a number of installations that gives a share within 5 points. */
   private static boolean hasInstallations(Chart chart, Figure total, Threshold threshold) {
     var counts = chart.installations();
-    if (counts.isEmpty() || counts.stream().anyMatch(Objects::isNull)) {
+    var nodes = chart.rows().stream().map(row -> row.figure(1)).toList();
+    if (counts.isEmpty()
+        || IntStream.range(0, nodes.size())
+            .anyMatch(at -> counts.get(at) == null && nodes.get(at) != null)) {
       return false;
     }
     return threshold.hidesNothing()
         || total.number().longValue() >= (long) GROUPS_FOR_ROUNDING * threshold.minGroup()
-        || counts.equals(chart.rows().stream().map(row -> row.figure(1)).toList());
+        || counts.equals(nodes);
+  }
+
+  /** Returns whether the bars are installations, and add up to visibly more than all of them. */
+  boolean overlaps() {
+    var total = base == null ? null : base.installations();
+    var sum =
+        chart.installations().stream()
+            .filter(Objects::nonNull)
+            .mapToLong(count -> count.number().longValue())
+            .sum();
+    return total != null && 100 * sum > 101 * total.number().longValue();
   }
 
   /** Its class in the style sheet. */

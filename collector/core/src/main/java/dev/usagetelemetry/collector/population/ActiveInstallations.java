@@ -3,12 +3,10 @@ package dev.usagetelemetry.collector.population;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.identity.Links;
-import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -87,7 +85,7 @@ public final class ActiveInstallations {
 
   public ActiveInstallations(Messages messages) throws SQLException {
     this.week = messages.lately(Messages.ACTIVE_DAYS);
-    this.members = members(messages.product(), messages.during(week), messages.span().to());
+    this.members = members(messages, messages.during(week));
     this.listed = withMessages(messages);
     var size = "count(*) FILTER (%1$s), sum(_share) FILTER (%1$s), sum(_max_share) FILTER (%1$s), ";
     this.sizes =
@@ -99,8 +97,9 @@ public final class ActiveInstallations {
                 + "count(*) FILTER (_weight <> 1)");
   }
 
-  private static Relation members(Product product, Relation week, LocalDate last)
-      throws SQLException {
+  private static Relation members(Messages messages, Relation week) throws SQLException {
+    var product = messages.product();
+    var last = messages.span().to();
     var kind =
         Stream.concat(
                 KIND.stream(), product.libraries().stream().map(each -> each.field().column()))
@@ -126,7 +125,8 @@ public final class ActiveInstallations {
         Relation.ofNumbers(
             week.connection(),
             List.of("linked", "young", "epoch_day", "kind", "lasting", "counted", "listed"),
-            Cohorts.quotas(sizes, last).stream()
+            Cohorts.quotas(sizes, last, messages.returners(DaySpan.day(last)).onlyAfterChange())
+                .stream()
                 .filter(quota -> quota.listed() > 0)
                 .map(ActiveInstallations::row));
     var members = week.derive(MEMBERS.formatted(candidates, units, quotas)).materialized();
@@ -182,11 +182,17 @@ public final class ActiveInstallations {
   }
 
   /**
-   * Their nodes, and the short-lived ones of the week that do not count, for which {@code _counted}
-   * is false. A risk counts at least as many short-lived ones as had it on any one day.
+   * Returns the nodes of the week's other short-lived installations, which are in no total. They
+   * have the same columns as {@link #nodes}.
    */
-  public Relation withAllShortLived() {
-    return listed;
+  public Relation uncounted() {
+    return listed.where("NOT _counted");
+  }
+
+  /** Returns SQL for whether the row's {@code _installation} is active. */
+  String isCounted() {
+    return "_installation IN (SELECT _installation FROM %s WHERE _counted AND _linked)"
+        .formatted(members);
   }
 
   /** All of them. */

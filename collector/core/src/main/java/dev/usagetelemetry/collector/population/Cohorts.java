@@ -87,22 +87,21 @@ final class Cohorts {
   /** Young ones of the last day that are taken for lasting ones which have restarted. */
   private final Stretches restarted = new Stretches();
 
-  private Cohorts(List<Size> sizes, boolean areLinked, LocalDate last) {
+  private Cohorts(List<Size> sizes, boolean areLinked, LocalDate last, long onlyAfterChange) {
     sizes.forEach(
         size ->
             (size.cohort.isYoung ? young : old)
                 .add(size.cohort.stretch, size.cohort.kind, size.all));
-    for (var size : sizes) {
-      // A process in its second day shows that a young one of the day before was not short-lived.
-      var before = size.cohort.stretch.minusDays(1);
-      if (before.isBefore(last)) {
-        young.add(
-            before,
-            size.cohort.kind,
-            -Math.min(size.inSecondDay, young.get(before, size.cohort.kind)));
-      }
-    }
     var latest = areLinked ? DaySpan.ofIds(last).from() : last;
+    if (areLinked) {
+      // The days before a change of ids lack those who have reported only after it, such as
+      // laptops.
+      var before = DaySpan.ofIds(latest.minusDays(1)).from();
+      apportion(old.on(before), onlyAfterChange)
+          .forEach((kind, number) -> old.add(before, kind, number));
+    } else {
+      removeRestarts(sizes, last);
+    }
     topUp(old, latest, countedOld, latest.equals(last) ? young.on(last) : Map.of())
         .forEach(
             (kind, number) -> {
@@ -114,17 +113,39 @@ final class Cohorts {
   }
 
   /**
+   * Removes from the young processes of the earlier days those that were not short-lived: processes
+   * that were still up on the next day, and restarts of servers that the busiest day counts.
+   */
+  private void removeRestarts(List<Size> sizes, LocalDate last) {
+    var lasting = new Stretches();
+    sizes.forEach(
+        size -> lasting.add(size.cohort.stretch.minusDays(1), size.cohort.kind, size.inSecondDay));
+    var busiest = old.on(old.busiestUntil(last));
+    for (var day : List.copyOf(young.kinds.headMap(last, false).keySet())) {
+      var missing = new TreeMap<Long, Long>();
+      busiest.forEach(
+          (kind, number) -> missing.put(kind, Math.max(0, number - old.get(day, kind))));
+      var restarts = apportion(missing, Math.max(0, sum(busiest) - sum(old.on(day))));
+      for (var kind : List.copyOf(young.on(day).keySet())) {
+        var removed = Math.max(lasting.get(day, kind), restarts.getOrDefault(kind, 0L));
+        young.add(day, kind, -Math.min(removed, young.get(day, kind)));
+      }
+    }
+  }
+
+  /**
    * The quota of each cohort.
    *
    * @param last the last day that is over. Any later stretch is today
+   * @param onlyAfterChange see {@link Returners}
    */
-  static List<Quota> quotas(List<Size> sizes, LocalDate last) {
+  static List<Quota> quotas(List<Size> sizes, LocalDate last, long onlyAfterChange) {
     var quotas = new ArrayList<Quota>();
     sizes.stream()
         .collect(groupingBy(size -> size.cohort.isLinked))
         .forEach(
             (areLinked, some) -> {
-              var cohorts = new Cohorts(some, areLinked, last);
+              var cohorts = new Cohorts(some, areLinked, last, onlyAfterChange);
               some.forEach(size -> quotas.add(cohorts.quota(size.cohort)));
             });
     return quotas;

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a product, each with its installation. Beside the stored columns, a row has
@@ -32,7 +34,7 @@ import java.util.Optional;
  *       and exact in a fleet of up to that many clusters. Unlike an exact distinct count, it costs
  *       little more than a sum.
  *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
- *       seen on no other day.
+ *       seen on no other day. Soon after a change of ids, {@link Returners} are exempt.
  *   <li>{@code _is_coarse}: whether its numbers may be rounded down.
  *   <li>{@code _stated_size}: the nodes of its installation, if the message knows.
  *   <li>{@code _first_day}, {@code _last_day}: of a linked node with these ids, and {@code _began}:
@@ -75,6 +77,7 @@ public final class Messages {
   private final LocalDate yesterday;
   private final NodeIdentity identity;
   private final Map<DaySpan, Roster> rosters = new HashMap<>();
+  private @Nullable Returners returners;
 
   /**
    * Reads only a sample yet.
@@ -144,6 +147,27 @@ public final class Messages {
     return identity.hasPeers();
   }
 
+  /**
+   * Counts the lasting nodes that reported in the week before the last day, but not since. Returns
+   * an empty value if ids cannot tell, as on the day on which they change.
+   */
+  public OptionalLong silentNodes() throws SQLException {
+    var last = span.to();
+    var idsFrom = DaySpan.ofIds(shown.to()).from();
+    if (!product.hasNodes() || !product.idsOutliveProcess() || !last.isAfter(idsFrom)) {
+      return OptionalLong.empty();
+    }
+    var earlier =
+        stored(lately(ACTIVE_DAYS + 1))
+            .where(
+                "day < DATE '%1$s' AND day >= greatest(DATE '%1$s' - %2$s, DATE '%3$s') AND uptime >= 86400"
+                    .formatted(last, ACTIVE_DAYS, idsFrom));
+    var sql =
+        "SELECT node FROM %s EXCEPT SELECT node FROM %s"
+            .formatted(earlier, stored(new DaySpan(last, shown.to())));
+    return OptionalLong.of(earlier.derive(sql).count());
+  }
+
   /** Messages without the columns of this view, which are cheaper to read. */
   public Relation stored(DaySpan days) throws SQLException {
     return source.during(days);
@@ -176,10 +200,23 @@ public final class Messages {
     var period = DaySpan.ofIds(day).and(shown).orElseThrow();
     var roster = rosters.get(period);
     if (roster == null) {
-      roster = Roster.of(source.during(period), period, span.to(), identity);
+      roster = Roster.of(source.during(period), period, span.to(), identity, returners(period));
       rosters.put(period, roster);
     }
     return roster;
+  }
+
+  /**
+   * Only the latest change of ids is bridged. Earlier periods are long enough to tell who lasts.
+   */
+  Returners returners(DaySpan days) throws SQLException {
+    if (!identity.hasLastingIds() || !DaySpan.ofIds(span.to()).contains(days.from())) {
+      return Returners.NONE;
+    }
+    if (returners == null) {
+      returners = Returners.of(this);
+    }
+    return returners;
   }
 
   /** The rows of some queries that read this view as {@code messages}, and group it by day. */
@@ -234,7 +271,7 @@ public final class Messages {
     return source.summary(
         type,
         days,
-        definition() + query,
+        definition() + query + returners(days),
         part -> read(type, "installations", roster(part.from()).installations(), List.of(query)));
   }
 

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.population;
 import dev.usagetelemetry.collector.identity.Links;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.store.Relation;
+import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.LocalDate;
 
@@ -11,7 +12,8 @@ import java.time.LocalDate;
  *
  * @param installations a row for each, with a bit for each day of the period in {@code days}, the
  *     days on which a node had been up for a day in {@code old_days}, whether a node is {@code
- *     older} than the ids, and its {@code weight}
+ *     older} than the ids, its {@code weight}, and whether the days that are over show it to be
+ *     {@code short_lived}
  * @param nodes a row for each, with what {@link Messages} adds to its messages
  * @param hasUnlinkedIds whether a message that is not linked may have ids, and so gossip
  */
@@ -51,12 +53,25 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
         FROM %s WHERE member IS NOT NULL GROUP BY 1)
       """;
 
+  /**
+   * Today is left out, so that a day's number does not change while today's messages arrive. Those
+   * who have reported again today are the first to be taken for {@link Returners}.
+   */
+  private static final String SHORT_LIVED =
+      """
+      SELECT * EXCLUDE (closed, once), once AND NOT (%3$s) AS short_lived, once AND (%3$s) AS is_returner
+      FROM (SELECT *, days & %2$s::HUGEINT AS closed, bit_count(closed) = 1 AND (old_days & closed) = 0 AS once FROM (%1$s))
+      """;
+
+  private static final String IS_RETURNER =
+      "row_number() OVER (PARTITION BY once, closed ORDER BY weight DESC, days DESC, installation) <= %s";
+
   /** In the order of a packed day, so that a join finds the next row in the processor's cache. */
   private static final String MEMBERS =
       """
       SELECT member AS _member, installation AS _key, slot AS _slot,
         i.weight AS _own_weight, i.weight / nodes AS _own_share,
-        i.old_days = 0 AND bit_count(i.days) = 1 AS _was_brief,
+        i.old_days = 0 AND bit_count(i.days) = 1 AND NOT is_returner AS _was_brief,
         first_day AS _first_day, last_day AS _last_day,
         (n.old_days & n.days & -n.days) = 0 AS _began,
         CASE WHEN last_day >= coalesce(i.last_closed_day, last_day) THEN last_day END AS _current_day
@@ -64,14 +79,19 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
       """;
 
   /** A text that changes whenever the same messages may give another roster. */
-  static final String DEFINITION = NODES + INSTALLATIONS + MEMBERS;
+  static final String DEFINITION = NODES + INSTALLATIONS + SHORT_LIVED + IS_RETURNER + MEMBERS;
 
   /**
    * Reads the messages of one period.
    *
    * @param lastClosed the last day that is over
    */
-  static Roster of(Relation stored, DaySpan period, LocalDate lastClosed, NodeIdentity identity)
+  static Roster of(
+      Relation stored,
+      DaySpan period,
+      LocalDate lastClosed,
+      NodeIdentity identity,
+      Returners returners)
       throws SQLException {
     var messages = identity.hasLastingIds() ? stored : stored.where("false");
 
@@ -94,7 +114,18 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
                     Links.key("node"),
                     Messages.NODE))
             .materialized();
-    var installations = nodes.derive(INSTALLATIONS.formatted(Messages.SLOTS, nodes)).materialized();
+    var closedDays =
+        lastClosed.isBefore(period.from())
+            ? BigInteger.ZERO
+            : new DaySpan(period.from(), lastClosed).and(period).orElseThrow().bits(period.from());
+    var isReturner =
+        returners.byDay().isEmpty() ? "false" : IS_RETURNER.formatted(returners.onDay("closed"));
+    var installations =
+        nodes
+            .derive(
+                SHORT_LIVED.formatted(
+                    INSTALLATIONS.formatted(Messages.SLOTS, nodes), closedDays, isReturner))
+            .materialized();
     var roster =
         new Roster(
             installations,

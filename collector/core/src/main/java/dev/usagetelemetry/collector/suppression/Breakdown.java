@@ -1,56 +1,112 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes by one property, such as their version. Small groups are merged into {@link
- * Grouping#OTHER}, so the groups add up to the total, and there is nothing to subtract.
- */
+/** The numbers that a chart may show of nodes by one property, as {@link Grouping} decides them. */
 public final class Breakdown {
 
-  private final int minGroup;
-  private final List<Cell> cells;
+  private final Rounder rounder;
+  private final Grouping groups;
+  private final Map<String, Rounded> shown;
+  private final @Nullable String blurred;
+  private final long total;
 
-  private Breakdown(int minGroup, List<Cell> cells) {
-    this.minGroup = minGroup;
-    this.cells = cells;
+  Breakdown(
+      Rounder rounder,
+      Grouping groups,
+      Map<String, Rounded> shown,
+      @Nullable String blurred,
+      long total) {
+    this.rounder = rounder;
+    this.groups = groups;
+    this.shown = shown;
+    this.blurred = blurred;
+    this.total = total;
   }
 
-  static Breakdown of(int minGroup, Map<String, Headcount> nodes) {
-    var cells = nodes.entrySet().stream().map(each -> new Cell(each.getKey(), each.getValue()));
-    return new Breakdown(minGroup, Grouping.of(minGroup, cells.toList()));
-  }
-
-  /** The groups that are shown, the largest first, "other" last; none if all nodes are too few. */
+  /** Returns the groups that have a number, the largest first and "other" last. */
   public List<String> labels() {
-    return cells.stream().map(Cell::label).toList();
+    return List.copyOf(shown.keySet());
   }
 
-  /** The nodes of a group; null if it is not shown. */
+  /** Returns the group whose number is blurred to hide "other", which then has no number. */
+  public Optional<String> blurred() {
+    return Optional.ofNullable(blurred);
+  }
+
+  /** Returns whether all numbers are exact. */
+  public boolean isExact() {
+    return blurred == null && shown.values().stream().allMatch(Rounded::isExact);
+  }
+
+  /** Returns the nodes of a group, or null if the group has no number. */
   public @Nullable Figure count(String label) {
-    return cells.stream()
-        .filter(cell -> cell.label().equals(label))
-        .findFirst()
-        .map(cell -> new Figure(cell.nodes()))
-        .orElse(null);
+    var count = shown.get(label);
+    return count == null ? null : new Figure(count.shown());
   }
 
-  /** The same in percent of the total. */
-  public @Nullable Figure percent(String label) {
-    var count = count(label);
-    return count == null ? null : count.percentOf(total());
+  /** Returns the share of a group, which is "fewer than" the threshold if it has no number. */
+  public Proportion share(String label) {
+    var count = shown.get(label);
+    var all = Rounded.exact(total);
+    if (count == null) {
+      return rounder.hidden(all);
+    }
+    // Rounded numbers miss their total, but their percentages should still add up.
+    var sum = shown.values().stream().mapToLong(Rounded::shown).sum();
+    var whole = blurred == null && !groups.large.isEmpty() ? sum : total;
+    return rounder.proportion(count, all, new Figure(count.shown()).percentOf(new Figure(whole)));
   }
 
-  /** The nodes of all groups that are shown. */
+  /** Returns all nodes, with those of a hidden group. */
   public Figure total() {
-    return new Figure(cells.stream().mapToLong(Cell::nodes).sum());
+    return new Figure(total);
+  }
+
+  /** Applies the rule to other nodes of the same kind, and blurs the same group if it can. */
+  public Breakdown next(Map<String, Headcount> nodes) {
+    return Grouping.of(rounder.minGroup(), Integer.MAX_VALUE, nodes).breakdown(rounder, blurred);
+  }
+
+  /** Returns the same groups, with each number rounded to a multiple of {@code step}. */
+  Breakdown roundedTo(long step) {
+    var rounded = new LinkedHashMap<>(shown);
+    rounded.replaceAll((label, count) -> count.toMultipleOf(step, rounder.minGroup()));
+    return new Breakdown(rounder, groups, rounded, blurred, total);
+  }
+
+  /** Returns the nodes in and outside each group that has a number, for a {@link Trend}. */
+  public Map<String, Trend.Day> points() {
+    var members = new HashMap<>(Map.of(Grouping.OTHER, groups.other));
+    groups.large.forEach(cell -> members.put(cell.label(), cell.members()));
+    var points = new HashMap<String, Trend.Day>();
+    shown.forEach(
+        (label, count) -> {
+          var others = new HashMap<>(members);
+          var own = requireNonNullElse(others.remove(label), Headcount.NONE);
+          // Rounding hides a few nodes, but not the many nodes of a few installations.
+          if (shown.size() > 1 && groups.other.count() >= rounder.minGroup()) {
+            own = new Headcount(count.shown(), own.installations(), own.shares());
+          }
+          var rest = Headcount.sum(others.values());
+          points.put(
+              label,
+              new Trend.Day(
+                  own, new Headcount(total - own.count(), rest.installations(), rest.shares())));
+        });
+    return points;
   }
 
   /**
-   * Some of these nodes, in whole percent. Whole groups count exactly, since they are shown anyway,
-   * so the result agrees with the chart. What is left is rounded.
+   * Returns some of these nodes in whole percent. Whole groups count exactly, since they are shown
+   * anyway, so the result agrees with the chart. What is left is rounded.
    *
    * @param with the nodes, by their labels before small groups were merged
    * @param without all others
@@ -60,35 +116,30 @@ public final class Breakdown {
     var whole = 0L;
     var some = Headcount.NONE;
     var others = Headcount.NONE;
-    for (var cell : cells) {
-      var inside = in(cell, with);
-      if (inside.count() == cell.nodes()) {
-        whole += cell.nodes();
+    for (var label : shown.keySet()) {
+      var inside = in(label, with);
+      var outside = in(label, without);
+      if (outside.count() == 0) {
+        whole += inside.count();
       } else if (inside.count() > 0) {
         some = some.plus(inside);
-        others = others.plus(in(cell, without));
+        others = others.plus(outside);
       }
     }
-    if (cells.isEmpty() || (whole == 0 && some.isSmall(minGroup))) {
+    if (shown.isEmpty() || (whole == 0 && some.isSmall(rounder.minGroup()))) {
       return null;
     }
-    var rounder = new Rounder(minGroup);
     var part = rounder.part(some, others, Rounded.exact(some.count() + others.count()));
-    var share =
-        rounder
-            .proportion(part.plus(whole), Rounded.exact(total().number().longValue()))
-            .inWholePercent();
+    var share = rounder.proportion(part.plus(whole), Rounded.exact(total)).inWholePercent();
     return share.percentAtMost() == null ? share.percent() : null;
   }
 
-  private Headcount in(Cell cell, Map<String, Headcount> nodes) {
-    var labels = labels();
+  /** Adds up the nodes behind a number. A hidden group is behind the blurred number. */
+  private Headcount in(String label, Map<String, Headcount> nodes) {
+    var rest = blurred().orElse(Grouping.OTHER);
     return Headcount.sum(
         nodes.entrySet().stream()
-            .filter(
-                each ->
-                    cell.label()
-                        .equals(labels.contains(each.getKey()) ? each.getKey() : Grouping.OTHER))
+            .filter(each -> label.equals(shown.containsKey(each.getKey()) ? each.getKey() : rest))
             .map(Map.Entry::getValue)
             .toList());
   }

@@ -1,14 +1,17 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.schema.SchemaField;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How a field divides the nodes of the active installations.
  *
- * @param groups the ones to show, including "other"
+ * @param groups the bars to show, including "other", which may have no number
+ * @param nodes the numbers of the groups
  */
-public record Division(String id, String title, String about, List<Group> groups) {
+public record Division(String id, String title, String about, List<Group> groups, Breakdown nodes) {
 
   /** The label of the nodes that do not have the field. */
   public static final String ABSENT = "absent";
@@ -31,11 +34,51 @@ public record Division(String id, String title, String about, List<Group> groups
    * @param condition in SQL, which its nodes meet; empty for the rest
    * @param label the value for people
    */
-  public record Group(String value, Figure nodes, String condition, String label) {
+  public record Group(String value, String condition, String label) {
 
-    public Group(String value, Figure nodes, String condition) {
-      this(value, nodes, condition, value);
+    public Group(String value, String condition) {
+      this(value, condition, value);
     }
+  }
+
+  /** Returns a division of the groups that have a number, in their order, and of a hidden rest. */
+  public static Division of(
+      String id, String title, String about, List<Group> groups, Breakdown nodes) {
+    var named =
+        groups.stream()
+            .filter(
+                group ->
+                    nodes.count(group.value()) != null
+                        || (group.value().equals(Grouping.OTHER) && nodes.blurred().isPresent()));
+    return new Division(id, title, about, named.toList(), nodes);
+  }
+
+  /**
+   * Returns the groups whose exact size a reader can know. The blurred group and the hidden rest
+   * are one such group, so whatever is counted in these groups tells nothing about the rest alone.
+   */
+  public Division withRestMerged() {
+    var blurred = nodes.blurred().orElse(null);
+    if (blurred == null) {
+      return this;
+    }
+    var named = groups.stream().filter(group -> !group.value().equals(Grouping.OTHER)).toList();
+    var isElsewhere =
+        named.stream()
+            .filter(group -> !group.value().equals(blurred))
+            .map(group -> " OR (" + group.condition() + ")")
+            .collect(Collectors.joining("", "(false", ")"));
+    var merged =
+        named.stream()
+            .map(
+                group ->
+                    group.value().equals(blurred)
+                        ? new Group(
+                            blurred + " or other",
+                            isElsewhere + " IS NOT TRUE",
+                            group.label() + " or other")
+                        : group);
+    return new Division(id, title, about, merged.toList(), nodes);
   }
 
   /** Whether it shows a group for a value, and not only "absent", "unknown" and "other". */
@@ -75,7 +118,6 @@ public record Division(String id, String title, String about, List<Group> groups
 
   /** Whether each node is in one group. If not, no group has a condition. */
   public boolean hasEachNodeOnce() {
-    return !id.equals("components")
-        && groups.stream().filter(group -> group.condition().isEmpty()).count() <= 1;
+    return !id.equals(SchemaField.COMPONENTS);
   }
 }

@@ -15,12 +15,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Divides some nodes by one field at a time, and shows no small group. */
 public final class Divisions {
@@ -44,7 +46,9 @@ public final class Divisions {
     String value();
   }
 
-  private record Words(Division empty, String value, UnaryOperator<String> naming)
+  private record Heading(String id, String title, String about) {}
+
+  private record Words(Heading heading, String value, UnaryOperator<String> naming)
       implements Plan {}
 
   private record Sizes(SchemaField field, String value, Unit unit) implements Plan {}
@@ -77,11 +81,10 @@ public final class Divisions {
 
   public Plan surroundings() {
     return new Words(
-        new Division(
+        new Heading(
             Division.SURROUNDINGS,
             "Container",
-            "Where the server runs. Another container is one outside Kubernetes.",
-            List.of()),
+            "Where the server runs. Another container is one outside Kubernetes."),
         SURROUNDINGS,
         UnaryOperator.identity());
   }
@@ -97,9 +100,7 @@ public final class Divisions {
                         .formatted(value, sql, Division.UNKNOWN))
             .orElse(value);
     return new Words(
-        division(field, List.of()),
-        shown,
-        word -> word.equals(Division.UNKNOWN) ? word : naming.apply(word));
+        heading(field), shown, word -> word.equals(Division.UNKNOWN) ? word : naming.apply(word));
   }
 
   /** Divides by a release, which means something only with the name in another column. */
@@ -107,7 +108,7 @@ public final class Divisions {
     var value =
         "(%s || ' ' || %s)"
             .formatted(DuckDb.quoteIdentifier(name), DuckDb.quoteIdentifier(field.column()));
-    return new Words(division(field, List.of()), value, UnaryOperator.identity());
+    return new Words(heading(field), value, UnaryOperator.identity());
   }
 
   /** Divides by a number of each node, which is given as SQL, in steps. */
@@ -161,19 +162,19 @@ public final class Divisions {
 
   private Division byWords(Words plan, Map<String, Headcount> values, Headcount absent) {
     var conditions = new HashMap<>(Map.of(Division.ABSENT, plan.value() + " IS NULL"));
-    var cells = new ArrayList<>(List.of(new Cell(Division.ABSENT, absent)));
+    var cells = new HashMap<>(Map.of(Division.ABSENT, absent));
     values.forEach(
         (text, members) -> {
           var label = plan.naming().apply(word(text));
           conditions.put(label, plan.value() + " = " + DuckDb.quoteLiteral(text));
-          cells.add(new Cell(label, members));
+          cells.merge(label, members, Headcount::plus);
         });
-    conditions.remove(Grouping.OTHER);
-    var groups =
-        Grouping.of(minGroup, MOST_WORDS, cells).stream()
-            .map(cell -> group(cell, conditions.getOrDefault(cell.label(), "")))
-            .toList();
-    return new Division(plan.empty().id(), plan.empty().title(), plan.empty().about(), groups);
+    var counts = Grouping.of(minGroup, MOST_WORDS, cells).breakdown(new Rounder(minGroup), null);
+    var named = counts.labels().stream().filter(label -> !label.equals(Grouping.OTHER));
+    return division(
+        plan.heading(),
+        named.map(label -> new Group(label, requireNonNull(conditions.get(label)))).toList(),
+        counts);
   }
 
   private static String word(String value) {
@@ -191,64 +192,61 @@ public final class Divisions {
     values.forEach((step, members) -> steps.put(Long.valueOf(step), members));
     var suffix =
         field.kind() == SchemaField.Kind.TIME_SPAN ? " days" : field.isNamedAsBytes() ? "B" : "";
-    var shown = new ArrayList<Group>();
+    var groups = new ArrayList<Group>();
+    var cells = new HashMap<String, Headcount>();
     for (var range : Steps.of(minGroup, steps, suffix)) {
-      shown.add(
+      cells.put(range.cell().label(), range.cell().members());
+      groups.add(
           new Group(
               range.cell().label(),
-              new Figure(range.cell().nodes()),
               range.condition(plan.value()),
               Quantity.range(range.from(), range.to(), plan.unit())));
     }
-    if (absent.isSmall(minGroup) || shown.isEmpty()) {
-      return division(field, List.of());
-    } else if (absent.count() > 0) {
-      shown.addAll(withoutValue(field, "(" + plan.value() + ") IS NULL", absent));
-    }
-    return division(field, shown);
+    var isLost = "(%s) IS NULL AND %s".formatted(plan.value(), isDropped(field).orElse("false"));
+    var unknown = isDropped(field).isEmpty() ? Headcount.NONE : Headcount.of(nodes.where(isLost));
+    cells.put(Division.UNKNOWN, unknown);
+    cells.put(Division.ABSENT, unknown.count() == 0 ? absent : absent.minus(unknown));
+    groups.add(new Group(Division.UNKNOWN, isLost));
+    groups.add(
+        new Group(Division.ABSENT, "(%s) IS NULL AND NOT (%s)".formatted(plan.value(), isLost)));
+    var counts = Grouping.of(minGroup, Integer.MAX_VALUE, cells);
+    return division(heading(field), groups, counts.breakdown(new Rounder(minGroup), null));
   }
 
-  /** Tells unknown from absent, unless one of the two is a small group. */
-  private List<Group> withoutValue(SchemaField field, String condition, Headcount all)
-      throws SQLException {
-    var isDropped = isDropped(field).orElse(null);
-    var unknown =
-        isDropped == null
-            ? Headcount.NONE
-            : Headcount.of(nodes.where(condition + " AND " + isDropped));
-    if (!unknown.isEnough(minGroup) || !all.minus(unknown).isEnough(minGroup)) {
-      return List.of(
-          group(
-              new Cell(unknown.count() == 0 ? Division.ABSENT : Division.UNKNOWN, all), condition));
-    }
-    return List.of(
-        group(new Cell(Division.UNKNOWN, unknown), condition + " AND " + isDropped),
-        group(new Cell(Division.ABSENT, all.minus(unknown)), condition + " AND NOT " + isDropped));
-  }
-
+  /** A node may have several components, so each is blurred by itself if only a few lack it. */
   private Division byComponents(Components plan) throws SQLException {
     var all = Headcount.of(nodes);
+    var rounder = new Rounder(minGroup);
     var ids =
         nodes.derive("SELECT _slot, _share, unnest(map_keys(components)) AS id FROM " + nodes);
+    var shown = new LinkedHashMap<String, Rounded>();
+    for (var cell :
+        Records.of(Cell.class, ids, "id, " + Headcount.sql("1"), "GROUP BY 1 ORDER BY 2 DESC, 1")) {
+      if (plan.isNamed().test(cell.label())
+          && cell.members().isEnough(minGroup)
+          && shown.size() < MOST_COMPONENTS) {
+        var rest = all.minus(cell.members());
+        shown.put(
+            cell.label(),
+            rest.isSmall(minGroup)
+                ? rounder.blur(cell.members(), rest, rest.count())
+                : Rounded.exact(cell.nodes()));
+      }
+    }
+    var counts =
+        new Breakdown(rounder, Grouping.of(minGroup, 0, Map.of()), shown, null, all.count());
     return division(
-        plan.field(),
-        Records.of(Cell.class, ids, "id, " + Headcount.sql("1"), "GROUP BY 1 ORDER BY 2 DESC, 1")
-            .stream()
-            .filter(cell -> plan.isNamed().test(cell.label()))
-            .filter(
-                cell ->
-                    cell.members().isEnough(minGroup)
-                        && !all.minus(cell.members()).isSmall(minGroup))
-            .limit(MOST_COMPONENTS)
-            .map(cell -> group(cell, ""))
-            .toList());
+        heading(plan.field()),
+        shown.keySet().stream().map(id -> new Group(id, "")).toList(),
+        counts);
   }
 
-  private Division division(SchemaField field, List<Group> groups) {
-    return new Division(field.column(), headings.of(field), field.about(), List.copyOf(groups));
+  private Heading heading(SchemaField field) {
+    return new Heading(field.column(), headings.of(field), field.about());
   }
 
-  private static Group group(Cell cell, String condition) {
-    return new Group(cell.label(), new Figure(cell.nodes()), condition);
+  private static Division division(Heading heading, List<Group> named, Breakdown counts) {
+    var groups = Stream.concat(named.stream(), Stream.of(new Group(Grouping.OTHER, "")));
+    return Division.of(heading.id(), heading.title(), heading.about(), groups.toList(), counts);
   }
 }

@@ -2,12 +2,17 @@ package dev.usagetelemetry.collector.suppression;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Hides small groups, so that nobody can see them or compute them from a chart. It merges the cells
- * of a chart until each is large enough. They always add up to all nodes, so there is nothing to
- * subtract.
+ * Hides the small groups of a chart, and never a large one (contributing/decisions/0029).
+ *
+ * <p>Small groups are merged into "other". If "other" is still small, it gets no number. A reader
+ * could then subtract the large groups from the total, so one large group is blurred: its number is
+ * computed from its sum with "other", and is the same however that sum is divided.
  */
 public final class Grouping {
 
@@ -17,34 +22,82 @@ public final class Grouping {
   private static final Comparator<Cell> LARGEST_FIRST =
       Comparator.comparingLong(Cell::nodes).reversed().thenComparing(Cell::label);
 
-  private Grouping() {}
+  /** The groups that are named, the largest first. */
+  final List<Cell> large;
 
-  /**
-   * Groups of at least {@code minGroup} installations, the largest first, "other" last; empty if
-   * all nodes together are too few.
-   */
-  static List<Cell> of(int minGroup, List<Cell> cells) {
-    return of(minGroup, Integer.MAX_VALUE, cells);
+  /** All remaining nodes. */
+  final Headcount other;
+
+  private Grouping(List<Cell> large, Headcount other) {
+    this.large = large;
+    this.other = other;
   }
 
-  /** The same, with at most {@code maxGroups} groups and "other". */
-  static List<Cell> of(int minGroup, int maxGroups, List<Cell> cells) {
-    var shown = new ArrayList<Cell>();
+  /** Names at most {@code maxGroups} of the groups that have enough installations. */
+  static Grouping of(int minGroup, int maxGroups, Map<String, Headcount> nodes) {
+    var large = new ArrayList<Cell>();
     var other = Headcount.NONE;
-    for (var cell : cells) {
-      if (cell.members().isEnough(minGroup) && !cell.label().equals(OTHER)) {
-        shown.add(cell);
+    var cells = nodes.entrySet().stream().map(each -> new Cell(each.getKey(), each.getValue()));
+    for (var cell : cells.sorted(LARGEST_FIRST).toList()) {
+      if (cell.members().isEnough(minGroup)
+          && !cell.label().equals(OTHER)
+          && large.size() < maxGroups) {
+        large.add(cell);
       } else {
         other = other.plus(cell.members());
       }
     }
-    shown.sort(LARGEST_FIRST);
-    while (!shown.isEmpty() && (shown.size() > maxGroups || other.isSmall(minGroup))) {
-      other = other.plus(shown.remove(shown.size() - 1).members());
+    return new Grouping(large, other);
+  }
+
+  /**
+   * Applies the rule to all days of a chart at once. If any day hides a group, the days without
+   * "other" are blurred too, so that no step in a line names the day on which a few were there.
+   */
+  static <K> Map<K, Breakdown> ofDays(Rounder rounder, Map<K, Map<String, Headcount>> days) {
+    var groupings = new LinkedHashMap<K, Grouping>();
+    days.forEach(
+        (day, nodes) -> groupings.put(day, of(rounder.minGroup(), Integer.MAX_VALUE, nodes)));
+    var mostHidden =
+        groupings.values().stream().mapToLong(day -> day.hidden(rounder)).max().orElse(0);
+    var breakdowns = new LinkedHashMap<K, Breakdown>();
+    String blurred = null;
+    for (var day : groupings.entrySet()) {
+      var breakdown = day.getValue().breakdown(rounder, mostHidden, blurred);
+      blurred = breakdown.blurred().orElse(blurred);
+      breakdowns.put(day.getKey(), breakdown);
     }
-    if (other.isEnough(minGroup)) {
-      shown.add(new Cell(OTHER, other));
+    return breakdowns;
+  }
+
+  /** Applies the rule to a chart of a single day, which may follow a day of another chart. */
+  Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
+    return breakdown(rounder, hidden(rounder), blurredBefore);
+  }
+
+  private long hidden(Rounder rounder) {
+    return !large.isEmpty() && other.isSmall(rounder.minGroup()) ? other.count() : 0;
+  }
+
+  private Breakdown breakdown(Rounder rounder, long mostHidden, @Nullable String blurredBefore) {
+    var shown = new LinkedHashMap<String, Rounded>();
+    large.forEach(cell -> shown.put(cell.label(), Rounded.exact(cell.nodes())));
+    Cell blurred = null;
+    if (other.isEnough(rounder.minGroup())) {
+      shown.put(OTHER, Rounded.exact(other.count()));
+    } else if (mostHidden > 0 && !large.isEmpty()) {
+      // The smallest group is blurred. Two groups of about the same size must not take turns, since
+      // each turn would show the size of the hidden group.
+      var smallest = large.get(large.size() - 1);
+      blurred =
+          large.stream()
+              .filter(cell -> cell.label().equals(blurredBefore))
+              .filter(cell -> cell.nodes() - smallest.nodes() <= rounder.step(cell.members()))
+              .findAny()
+              .orElse(smallest);
+      shown.put(blurred.label(), rounder.blur(blurred.members(), other, mostHidden));
     }
-    return List.copyOf(shown);
+    var total = shown.isEmpty() ? 0 : other.count() + large.stream().mapToLong(Cell::nodes).sum();
+    return new Breakdown(rounder, this, shown, blurred == null ? null : blurred.label(), total);
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
 import dev.usagetelemetry.collector.population.Messages;
+import dev.usagetelemetry.collector.population.Users;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
@@ -35,6 +36,11 @@ public record Headcount(long count, double installations, double shares) {
   /** So many installations, or nodes that are each alone. */
   public static Headcount of(long installations) {
     return new Headcount(installations, (double) installations, (double) installations);
+  }
+
+  /** Returns the size of some of the users of a feature. */
+  public static Headcount of(Users.Part part) {
+    return new Headcount(part.count(), part.installations(), part.installations());
   }
 
   /**

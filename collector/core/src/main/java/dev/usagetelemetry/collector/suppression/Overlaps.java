@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
  * How many nodes are in a group of one division and at the same time in a group of another. All
  * pairs of divisions are counted while the nodes are read once, and in little memory.
  */
-public final class Overlaps {
+final class Overlaps {
 
   private static final int BITS = 8;
   private static final int IN_A_COLUMN = 7;
@@ -53,7 +53,7 @@ public final class Overlaps {
   }
 
   /** Counts the nodes of the active installations. */
-  public static Overlaps of(Relation nodes, List<Division> divisions) throws SQLException {
+  static Overlaps of(Relation nodes, List<Division> divisions) throws SQLException {
     var overlaps = new Overlaps(nodes, divisions);
     try (var statement = nodes.connection().createStatement();
         var rows = statement.executeQuery(sql(divisions) + nodes + " ORDER BY 1")) {
@@ -135,11 +135,11 @@ public final class Overlaps {
   }
 
   /** The installations that have a node in a group. */
-  public long installations(int division, int group) {
+  long installations(int division, int group) {
     return Math.round(installations[division][place(division, group)]);
   }
 
-  public long installations() {
+  long installations() {
     return Math.round(allInstallations);
   }
 

@@ -38,6 +38,25 @@ public record Proportion(
     return count == null && fewerThan == null;
   }
 
+  /**
+   * Returns whether two shares differ by clearly more than rounding can explain. Neighboring
+   * multiples do not: 49 and 51 are shown as 40 and 60. The answer follows from the shown numbers
+   * alone, so it reveals nothing more.
+   */
+  public boolean differsFrom(Proportion other, Threshold threshold) {
+    if (isUnknown() || other.isUnknown() || isNobody() || other.isNobody()) {
+      return !isUnknown() && !other.isUnknown() && isNobody() != other.isNobody();
+    }
+    var halfStep = threshold.hidesNothing() ? 0 : threshold.minGroup() / 2.0;
+    var rounding =
+        halfStep / total.number().longValue() + halfStep / other.total.number().longValue();
+    return Math.abs(fraction(halfStep) - other.fraction(halfStep)) > 1.5 * rounding;
+  }
+
+  private double fraction(double hiddenCount) {
+    return (count == null ? hiddenCount : count.number().longValue()) / total.number().longValue();
+  }
+
   /** Without the decimal that an exact percentage has, for a sentence. */
   public Proportion inWholePercent() {
     return count != null && percent != null && percent.number() instanceof Double

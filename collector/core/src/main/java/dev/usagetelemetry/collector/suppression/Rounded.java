@@ -20,6 +20,15 @@ record Rounded(long shown, long least, long most) {
     return new Rounded(shown + count, least + count, most + count);
   }
 
+  /** Rounds this count further, to a multiple of {@code step} that is at least {@code min}. */
+  Rounded toMultipleOf(long step, long min) {
+    var multiple = Math.round((double) shown / step) * step;
+    return new Rounded(
+        Math.max(min, multiple),
+        Math.max(min, multiple - step / 2 - (shown - least)),
+        multiple + (step - 1) / 2 + (most - shown));
+  }
+
   /** No part exceeds its whole. */
   Rounded within(Rounded whole) {
     return new Rounded(Math.min(shown, whole.shown), least, Math.min(most, whole.most));

@@ -55,6 +55,28 @@ record Rounder(int minGroup) {
         Math.min(multiple + (minGroup - 1) / 2, whole.most() - minGroup));
   }
 
+  /**
+   * Returns the size of a large group beside a hidden one: the sum of both, less the nodes of half
+   * a smallest group. If a few installations have far more nodes than that, the deduction follows
+   * those nodes in steps of a factor of four, since the result would otherwise be far too high.
+   *
+   * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
+   *     is the same on all days
+   */
+  Rounded blur(Headcount large, Headcount hidden, long mostHidden) {
+    var both = large.plus(hidden);
+    var usual = mostHidden < minGroup ? minGroup : step(both);
+    var limit = hidden.count() < usual ? usual : 2 * usual;
+    while (hidden.count() >= limit) {
+      limit *= 4;
+    }
+    var isUsual = limit <= 2 * usual;
+    return new Rounded(
+        Math.max(minGroup, both.count() - (isUsual ? usual : limit) / 2),
+        Math.max(minGroup, both.count() - limit + 1),
+        both.count() - (isUsual ? 1 : limit / 4));
+  }
+
   Proportion hidden(Rounded whole) {
     return new Proportion(null, null, null, new Figure(minGroup), new Figure(whole.shown()));
   }

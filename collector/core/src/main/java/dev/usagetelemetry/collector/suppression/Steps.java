@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Groups sizes in steps of 1, 2, 5, 10 and so on, and merges steps with few nodes. */
+/** Groups sizes in steps of 1, 2, 5, 10 and so on, and merges neighboring steps with few nodes. */
 final class Steps {
 
   /** The last step has no end: ten times as much is more than 64 bits hold. */
@@ -41,9 +41,12 @@ final class Steps {
   }
 
   /**
-   * Ranges with enough installations. The ends of a chart would tell the least and the greatest
-   * value of anybody, so a range does not begin at a step with only a few, and the last one does
-   * not end at such a step.
+   * Returns the ranges of all nodes, in order. A step with enough installations is a range of its
+   * own. The rare steps between two such steps are merged until a range has enough; if all of them
+   * together are too few, {@link Grouping} moves their range into "other".
+   *
+   * <p>The ends of a chart would tell the least and the greatest value of anybody, so a range of
+   * rare steps begins where the previous range ends, and is open if it is the last.
    *
    * @param counts nodes by the lower end of their step
    * @param unit the text after a number, such as " days"
@@ -55,13 +58,17 @@ final class Steps {
     var sorted = new TreeMap<>(counts);
     for (var step : sorted.entrySet()) {
       var isRare = step.getValue().isSmall(minGroup);
-      if (members.count() == 0 && (!isRare || step.getKey() < 0)) {
+      if (!isRare || step.getKey() < 0) {
         from = step.getKey();
       }
       members = members.plus(step.getValue());
-      var left = Headcount.sum(sorted.tailMap(step.getKey(), false).values());
-      if (members.isEnough(minGroup) && !left.isSmall(minGroup)) {
-        var last = isRare && left.count() == 0 ? LAST : step.getKey();
+      var later = sorted.tailMap(step.getKey(), false).values();
+      var rareNeighbors =
+          Headcount.sum(later.stream().takeWhile(each -> each.isSmall(minGroup)).toList());
+      if (!isRare
+          || rareNeighbors.count() == 0
+          || (members.isEnough(minGroup) && rareNeighbors.isEnough(minGroup))) {
+        var last = isRare && later.isEmpty() ? LAST : step.getKey();
         ranges.add(
             new Range(
                 new Cell(label(from, last, unit), members),
@@ -71,7 +78,9 @@ final class Steps {
         members = Headcount.NONE;
       }
     }
-    return members.count() == 0 ? ranges : List.of();
+    // A range that has every possible value, such as "0 or more", says nothing.
+    ranges.removeIf(range -> range.from() <= 0 && range.to() == Long.MAX_VALUE);
+    return ranges;
   }
 
   private static String label(long from, long lastStep, String unit) {

@@ -1,15 +1,21 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps two charts from revealing a small group together. If all nodes of one group are in a group
  * of another chart, a reader who knows that can subtract: brokers without a controller are brokers.
  * If two groups have no node in common, a reader can subtract both from all nodes. If only a few
- * installations would be left, the second chart shows nothing.
+ * installations would be left, the numbers of the second chart are rounded. That chart is left out
+ * only if these few have so many nodes that rounding would not hide them.
  */
 public final class SubtractionGuard {
 
@@ -21,65 +27,131 @@ public final class SubtractionGuard {
    */
   private record Rest(long nodes, long installations, String condition) {}
 
-  private interface Test {
-    boolean isSmall(Rest rest) throws SQLException;
-  }
+  /**
+   * A chart that may be shown.
+   *
+   * @param installations that have a node in each group; empty if they would reveal a small group
+   */
+  public record Guarded(Division division, List<@Nullable Figure> installations) {}
 
   private final List<Division> divisions;
   private final Overlaps overlaps;
-  private final int minGroup;
+  private final Rounder rounder;
+
+  private SubtractionGuard(Relation nodes, List<Division> originals, Threshold threshold)
+      throws SQLException {
+    this.divisions = originals.stream().map(Division::withRestMerged).toList();
+    this.overlaps = Overlaps.of(nodes, divisions);
+    this.rounder = new Rounder(threshold.minGroup());
+  }
+
+  /** Returns the charts of the active nodes that may be shown. The first chart is never changed. */
+  public static List<Guarded> of(Relation nodes, List<Division> divisions, Threshold threshold)
+      throws SQLException {
+    return new SubtractionGuard(nodes, divisions, threshold).guard(divisions);
+  }
+
+  private List<Guarded> guard(List<Division> originals) throws SQLException {
+    var minGroup = rounder.minGroup();
+    var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0);
+    var guarded = new ArrayList<Guarded>();
+    // By the place of each chart that is shown: what its numbers are multiples of.
+    var steps = new TreeMap<Integer, Long>();
+    var withInstallations = new BitSet();
+    for (var second = 0; second < divisions.size(); second++) {
+      var step = 1L;
+      var hasInstallations = divisions.get(second).hasEachNodeOnce();
+      for (var first : steps.entrySet()) {
+        for (var rest : rests(first.getKey(), second)) {
+          hasInstallations &=
+              !withInstallations.get(first.getKey()) || !isSmall(rest.installations);
+          if (rest.nodes >= Math.max(step, first.getValue()) && isSmall(rest)) {
+            step = rounder.limit(new Headcount(rest.nodes, 0, 0), all);
+          }
+        }
+      }
+      var division = originals.get(second);
+      if (step == 1) {
+        steps.put(second, step);
+        withInstallations.set(second, hasInstallations);
+        guarded.add(
+            new Guarded(division, hasInstallations ? installations(second, division) : List.of()));
+      } else if (step == minGroup || step < all.count()) {
+        steps.put(second, step);
+        guarded.add(
+            new Guarded(
+                new Division(
+                    division.id(),
+                    division.title(),
+                    division.about(),
+                    division.groups(),
+                    division.nodes().roundedTo(step)),
+                List.of()));
+      }
+    }
+    return guarded;
+  }
+
+  private boolean isSmall(long installations) {
+    return installations > 0 && installations < rounder.minGroup();
+  }
 
   /**
-   * A guard.
-   *
-   * @param overlaps of these divisions
+   * The installations that only the larger group has are all in the rest, which spares most
+   * queries.
    */
-  public SubtractionGuard(List<Division> divisions, Overlaps overlaps, Threshold threshold) {
-    this.divisions = divisions;
-    this.overlaps = overlaps;
-    this.minGroup = threshold.minGroup();
+  private boolean isSmall(Rest rest) throws SQLException {
+    var minGroup = rounder.minGroup();
+    return rest.nodes < minGroup
+        || (rest.installations < minGroup && overlaps.where(rest.condition).isSmall(minGroup));
   }
 
-  /** The places of the divisions to withdraw. */
-  public BitSet withdrawn() throws SQLException {
-    // The installations that only the larger group has are all in the rest, which spares most
-    // queries.
-    return withdrawn(
-        new BitSet(),
-        rest ->
-            rest.nodes < minGroup
-                || (rest.installations < minGroup
-                    && overlaps.where(rest.condition).isSmall(minGroup)));
-  }
-
-  /** These places, and those of the divisions that may show their nodes but no installations. */
-  public BitSet withoutInstallations(BitSet withdrawn) throws SQLException {
-    return withdrawn(withdrawn, rest -> rest.installations > 0 && rest.installations < minGroup);
-  }
-
-  private BitSet withdrawn(BitSet known, Test test) throws SQLException {
-    var more = new BitSet();
-    more.or(known);
-    for (var second = 0; minGroup > 1 && second < divisions.size(); second++) {
-      for (var first = 0; first < second && !more.get(second); first++) {
-        if (!more.get(first) && revealTogether(first, second, test)) {
-          more.set(second);
-        }
-      }
+  /**
+   * Counts the installations with a node in each group. A cluster may be in several groups. If only
+   * a few are, the two largest groups give them up, so that the counts add up to the total.
+   */
+  private List<@Nullable Figure> installations(int at, Division division) {
+    var total = overlaps.installations();
+    var counts = new HashMap<String, Long>();
+    var numbered =
+        division.groups().stream()
+            .map(Division.Group::value)
+            .filter(division.nodes().labels()::contains)
+            .toList();
+    numbered.forEach(
+        value -> counts.put(value, overlaps.installations(at, numbered.indexOf(value))));
+    var excess = counts.values().stream().mapToLong(Long::longValue).sum() - total;
+    if (isSmall(excess) && numbered.size() > 1) {
+      var largest =
+          numbered.stream()
+              .sorted(Comparator.comparing(counts::get, Comparator.reverseOrder()))
+              .toList();
+      counts.merge(largest.get(0), -(excess + 1) / 2, Long::sum);
+      counts.merge(largest.get(1), -excess / 2, Long::sum);
     }
-    return more;
+    var figures = new ArrayList<@Nullable Figure>();
+    for (var group : division.groups()) {
+      long count = counts.getOrDefault(group.value(), 0L);
+      var isBlurred = division.nodes().blurred().filter(group.value()::equals).isPresent();
+      var shown =
+          (isSmall(total - count) ? total : count)
+              - (isBlurred || isSmall(total - count) ? rounder.minGroup() / 2 : 0);
+      figures.add(count <= 0 ? null : new Figure(Math.max(rounder.minGroup(), shown)));
+    }
+    return figures;
   }
 
-  private boolean revealTogether(int first, int second, Test test) throws SQLException {
-    for (var a = 0; a < divisions.get(first).groups().size(); a++) {
+  private List<Rest> rests(int first, int second) {
+    var rests = new ArrayList<Rest>();
+    for (var a = 0; rounder.minGroup() > 1 && a < divisions.get(first).groups().size(); a++) {
       for (var b = 0; b < divisions.get(second).groups().size(); b++) {
         var rest = rest(first, a, second, b);
-        if (rest != null && rest.nodes > 0 && test.isSmall(rest)) {
-          return true;
+        if (rest != null && rest.nodes > 0) {
+          rests.add(rest);
         }
       }
     }
-    return false;
+    return rests;
   }
 
   /** Null unless one group contains the other, or they have no node in common. */

@@ -3,11 +3,11 @@ package dev.usagetelemetry.collector.suppression;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,43 +73,21 @@ public final class Threshold {
     return new Figure(shown.stream().mapToLong(each -> each.number().longValue()).sum());
   }
 
-  /** A mean of counts, as a whole number. */
-  public @Nullable Figure mean(double installations) {
-    return installations < minGroup ? null : new Figure(Math.round(installations));
-  }
-
   /** Groups that add up to all nodes, from the nodes with each label. */
   public Breakdown breakdown(Map<String, Headcount> nodes) {
-    return Breakdown.of(minGroup, nodes);
+    return Grouping.of(minGroup, Integer.MAX_VALUE, nodes).breakdown(rounder, null);
+  }
+
+  /** Returns a {@link #breakdown} for each day of a chart, with one decision for all days. */
+  public <K> Map<K, Breakdown> breakdowns(SortedMap<K, Map<String, Headcount>> days) {
+    return Grouping.ofDays(rounder, days);
   }
 
   /**
-   * The installations that have a node in each group of a chart. One may be in several groups, so
-   * the counts may exceed the total. If they do so by a few, they are rounded.
+   * Returns whether both a part and its total may be shown, since neither it nor the rest is small.
    */
-  public List<@Nullable Figure> installationsOfGroups(List<Long> counts, long total) {
-    var excess = counts.stream().mapToLong(Long::longValue).sum() - total;
-    var figures = new ArrayList<@Nullable Figure>();
-    for (long count : counts) {
-      var isExact = !isSmall(excess) && !isSmall(total - count);
-      var rest = Headcount.of(Math.max(0, total - count));
-      figures.add(
-          nonZeroCount(
-              isExact
-                  ? count
-                  : rounder.part(Headcount.of(count), rest, Rounded.exact(total)).shown()));
-    }
-    return figures;
-  }
-
-  /** A count that is shown beside that of a subset, unless their difference is a small group. */
-  public @Nullable Figure superset(long count, long subset) {
-    return isSmall(count - subset) ? null : count(count);
-  }
-
-  /** Some of a total that a reader knows, or all if the part or the rest is a small group. */
-  public long partOrAll(long part, long total) {
-    return isSmall(part) || isSmall(total - part) ? total : part;
+  public boolean maySetApart(long part, long total) {
+    return !isSmall(part) && !isSmall(total - part);
   }
 
   /** The lower end of a range that is not empty. A small one becomes 1, which says nothing. */
@@ -203,17 +181,6 @@ public final class Threshold {
   /** Rounds one group for each {@link Ternary}, for a table that no guard compares. */
   public Partition partition(List<Partition.Group> groups) {
     return Partition.of(rounder, groups);
-  }
-
-  /**
-   * Whether rounding hides the small ones of some groups from a reader who subtracts the others.
-   */
-  public boolean roundingHides(Collection<Headcount> groups) {
-    return groups.stream()
-            .filter(group -> group.isSmall(minGroup))
-            .mapToLong(Headcount::count)
-            .sum()
-        < Math.max(1, minGroup);
   }
 
   /**

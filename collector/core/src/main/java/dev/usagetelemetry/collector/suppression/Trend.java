@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The rules for a line over days. One gap among zeros would name the day on which a few
@@ -17,13 +18,16 @@ public final class Trend {
 
   private Trend() {}
 
-  /** The rounded nodes of each day that may be shown. */
+  /**
+   * Returns the rounded nodes of each day that may be shown. The line keeps its level until the
+   * nodes have changed by half a step, so that 49, 51, 49 is not drawn as 40, 60, 40.
+   */
   public static Map<LocalDate, Figure> of(Map<LocalDate, Day> days, Threshold threshold) {
     var minGroup = threshold.minGroup();
     var rounder = new Rounder(minGroup);
-    var enough = new HashMap<>(days);
+    var enough = new TreeMap<>(days);
     enough.values().removeIf(day -> !day.with.plus(day.without).isEnough(minGroup));
-    var largestRest =
+    var mostHidden =
         enough.values().stream()
             .map(Day::without)
             .filter(rest -> rest.isSmall(minGroup))
@@ -31,14 +35,23 @@ public final class Trend {
             .max()
             .orElse(0);
     var line = new HashMap<LocalDate, Optional<Figure>>();
-    enough.forEach(
-        (date, day) -> {
-          var isNearlyAll = largestRest > 0 && !day.without.isEnough(minGroup);
-          var all = Rounded.exact(day.with.count() + day.without.count());
-          var isHidden = day.with.isSmall(minGroup) || (isNearlyAll && largestRest >= minGroup);
-          var count = rounder.part(day.with, isNearlyAll ? Headcount.of(1) : day.without, all);
-          line.put(date, isHidden ? Optional.empty() : Optional.of(new Figure(count.shown())));
-        });
+    Headcount level = null;
+    for (var entry : enough.entrySet()) {
+      var day = entry.getValue();
+      Rounded count = null;
+      if (mostHidden > 0 && day.with.isEnough(minGroup) && !day.without.isEnough(minGroup)) {
+        count = rounder.blur(day.with, day.without, mostHidden);
+      } else if (day.with.count() == 0 || day.without.count() == 0) {
+        count = Rounded.exact(day.with.count());
+      } else if (day.with.isEnough(minGroup)) {
+        if (level == null || 2 * Math.abs(day.with.count() - level.count()) >= minGroup) {
+          level = day.with;
+        }
+        count =
+            rounder.part(level, day.without, Rounded.exact(day.with.count() + day.without.count()));
+      }
+      line.put(entry.getKey(), Optional.ofNullable(count).map(each -> new Figure(each.shown())));
+    }
     return withoutTellingGaps(line, threshold);
   }
 

@@ -47,6 +47,7 @@ final class Active {
             .count();
     this.isLinked =
         world.hasIds()
+            && !world.isBridged(world.last())
             && world.today().minusDays(7).toEpochDay() / 90 == world.lastShown().toEpochDay() / 90;
     var isShortLived = world.isShortLived(world.lastShown());
     for (var messages :
@@ -99,13 +100,17 @@ final class Active {
 
   /** All of them. */
   Range all(Unit unit) {
-    return risk(unit, each -> true);
+    return onAnyDay(unit, each -> true);
   }
 
-  /**
-   * Those of which any node has a risk. No short-lived one of any single day is missing from it.
-   */
+  /** Those of which any node has a risk. They are the same installations as in the bars. */
   Range risk(Unit unit, Predicate<Message> who) {
+    var group = group(unit, who, each -> false);
+    return new Range(Math.max(group.least(), ofLastDay(unit, who)), group.truth(), group.most());
+  }
+
+  /** The same, with the short-lived ones of the day on which most had that risk. */
+  Range onAnyDay(Unit unit, Predicate<Message> who) {
     var group = group(unit, who, each -> false);
     var tests =
         shortLived.values().stream()

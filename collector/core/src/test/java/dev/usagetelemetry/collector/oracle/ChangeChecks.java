@@ -132,6 +132,15 @@ final class ChangeChecks {
     }
   }
 
+  /** An alert repeats a point of the chart of nodes, or of that of versions. */
+  private void repeats(String line, @Nullable String version, LocalDate day, String nodes) {
+    var point =
+        version == null
+            ? oracle.point("nodes", day, "nodes")
+            : oracle.point("versions", day, version);
+    verdict.exact(line, number(nodes), point.asDouble(-1));
+  }
+
   private void alert(String line) {
     var fallen = FALLEN.matcher(line);
     var collapsed = COLLAPSED.matcher(line);
@@ -146,12 +155,13 @@ final class ChangeChecks {
       Predicate<Message> who =
           each -> fallen.group(1) == null || each.version().equals(fallen.group(1));
       var before = count(world.on(world.last().minusDays(7)), who);
-      verdict.exact(line, number(fallen.group(3)), before);
+      repeats(line, fallen.group(1), world.last().minusDays(7), fallen.group(3));
       if (fallen.group(2) != null) {
-        verdict.exact(line, number(fallen.group(2)), count(oracle.everybody, who));
+        repeats(line, fallen.group(1), world.last(), fallen.group(2));
       }
       verdict.require(
-          count(oracle.everybody, who) <= before * (fallen.group(1) == null ? 0.8 : 0.2),
+          count(oracle.everybody, who)
+              <= (fallen.group(1) == null ? 0.8 * before : 0.2 * before + verdict.halfStep()),
           "a false alert",
           line);
     } else {

@@ -29,14 +29,25 @@ final class ComponentChecks {
     for (var row : chart.path("rows")) {
       var what = "the component " + row;
       var with = having(each -> each.id.equals(row.get(0).asString()));
-      var all = GroupChecks.total(oracle.chart("version"));
-      verdict.within(what, row.get(1), active.bar(Unit.NODES, with));
-      verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) all);
+      var all = oracle.allNodes;
+      var rest = active.bar(Unit.INSTALLATIONS, with.negate()).most();
+      var isBlurred =
+          GroupChecks.isApproximate(chart)
+              && active.group(Unit.INSTALLATIONS, with.negate(), with).least() < world.minGroup();
+      if (isBlurred) {
+        verdict.share(
+            what,
+            row.get(2),
+            row.path(3),
+            active.bar(Unit.NODES, with),
+            Range.exactly((double) all));
+        new CuriousReader(oracle).blurred(what, row.get(1).asLong(), all - row.get(1).asLong());
+      } else {
+        verdict.within(what, row.get(1), active.bar(Unit.NODES, with));
+        verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) all);
+        verdict.enough("all but " + what, LongNode.valueOf(all - row.get(1).asLong()), rest);
+      }
       verdict.enough(what, row.get(1), active.bar(Unit.INSTALLATIONS, with).most());
-      verdict.enough(
-          "all but " + what,
-          LongNode.valueOf(all - row.get(1).asLong()),
-          active.bar(Unit.INSTALLATIONS, with.negate()).most());
     }
   }
 

@@ -5,10 +5,10 @@ import static dev.usagetelemetry.collector.oracle.Verdict.text;
 import dev.usagetelemetry.collector.oracle.Active.Unit;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.LongNode;
 
@@ -64,11 +64,24 @@ final class CuriousReader {
           (day, series) ->
               GroupChecks.line(text(chart, "id").replace("trend:", ""), chart, day, series));
     }
+    subtractVersions(oracle.chart("versions"));
     subtractCharts(bars);
     subtractFromTheTotal();
   }
 
-  /** Each bar stands for enough, and the bars leave no rest. */
+  /**
+   * What a blurred number leaves of its total must not follow the hidden group. It is a multiple of
+   * half a smallest group, unless the number is the least that may be shown.
+   */
+  void blurred(String what, long least, long rest) {
+    var minGroup = world.minGroup();
+    verdict.require(
+        least == minGroup || (2 * rest % minGroup == 0 || (2 * rest + 1) % minGroup == 0),
+        what + " leaves a rest that follows the hidden group",
+        rest);
+  }
+
+  /** Returns the exact bars. Each bar stands for enough, and no rest tells of a small group. */
   private List<Bar> bars(JsonNode chart) {
     var field = text(chart, "id");
     var bars = new ArrayList<Bar>();
@@ -82,11 +95,33 @@ final class CuriousReader {
         bars.add(bar);
       }
     }
-    verdict.require(
-        GroupChecks.total(chart) == GroupChecks.total(oracle.chart("version")),
-        "a rest beside the bars of",
-        field);
-    return bars;
+    var numbers =
+        chart
+            .path("rows")
+            .valueStream()
+            .map(row -> row.get(1))
+            .filter(JsonNode::isNumber)
+            .map(JsonNode::asLong)
+            .toList();
+    if (!GroupChecks.isApproximate(chart)) {
+      return bars;
+    } else if (numbers.stream().allMatch(number -> number % world.minGroup() == 0)) {
+      return List.of();
+    }
+    blurred(field, Collections.min(numbers), oracle.allNodes - GroupChecks.total(chart));
+    // A reader can add the rest to the blurred bar, and gets its exact sum with "other".
+    var rest = oracle.allNodes - GroupChecks.total(chart);
+    var hidden = Oracle.group(field, "other", Oracle.labels(chart));
+    return bars.stream()
+        .map(
+            bar -> {
+              var both = bar.who.or(hidden);
+              var sum = bar.nodes.asLong() + rest;
+              return Verdict.count(oracle.active.lastingNodes(), both) == sum
+                  ? new Bar(bar.name + " or other", both, LongNode.valueOf(sum))
+                  : bar;
+            })
+        .toList();
   }
 
   /** A reader may know that all nodes of one bar are in a bar of another chart. */
@@ -111,13 +146,7 @@ final class CuriousReader {
 
   /** Where a hidden group is left over, the rest must not follow its size. */
   private void subtractFromTheTotal() {
-    var headlines = oracle.product.path("headlines");
-    var total =
-        oracle.unit == Unit.NODES
-            ? GroupChecks.total(oracle.chart("version"))
-            : Stream.of("installations", "tests")
-                .mapToLong(id -> Oracle.find(headlines, "id", id).path("number").asLong(0))
-                .sum();
+    var total = oracle.total(oracle.unit);
     var states =
         oracle
             .product
@@ -184,14 +213,27 @@ final class CuriousReader {
           verdict.require(shown.asLong() <= nodes.size(), "a part exceeds its whole", what);
           // Rounding hides a rest of a few nodes, but not the many nodes of one customer.
           var rest = Verdict.count(nodes, who.negate());
-          verdict.enough(
-              "the rest of " + what,
-              LongNode.valueOf(
-                  rest < world.minGroup() && text(chart, "id").startsWith("trend:")
-                      ? 0
-                      : (long) rest),
-              world.seeming(nodes, who.negate()));
+          var isRounded = rest < world.minGroup() && text(chart, "id").startsWith("trend:");
+          if (rest > 0
+              && !isRounded
+              && world.seeming(nodes, who.negate()) < world.minGroup() - 1e-6) {
+            blurred(what, shown.asLong(), nodes.size() - shown.asLong());
+          }
         }
+      }
+    }
+  }
+
+  /** The versions of a day add up to its nodes, or else leave a rest that says nothing. */
+  private void subtractVersions(JsonNode chart) {
+    for (var row : chart.path("rows")) {
+      var day = LocalDate.parse(row.get(0).asString());
+      var numbers = row.valueStream().filter(JsonNode::isNumber).map(JsonNode::asLong).toList();
+      if (!numbers.isEmpty()) {
+        blurred(
+            "the versions on " + day,
+            Collections.min(numbers),
+            world.on(day).size() - numbers.stream().mapToLong(Long::longValue).sum());
       }
     }
   }

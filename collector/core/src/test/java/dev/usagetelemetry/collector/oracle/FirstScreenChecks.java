@@ -1,10 +1,13 @@
 package dev.usagetelemetry.collector.oracle;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.usagetelemetry.collector.oracle.Active.Unit;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,6 +24,10 @@ final class FirstScreenChecks {
           "(?:fewer than (?<few>\\d+) installations"
               + "|(?<count>\\d+) of (?<all>\\d+) (?<counted>installation|node|start)s?"
               + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?:[\\d,]+ reporting )?(?<unit>installation|node|start)s) (?<what>.*)");
+
+  private static final Pattern UNCOUNTED =
+      Pattern.compile(
+          "(?:fewer than \\d+|(?:about )?(?<count>[\\d,]+)) other short-lived installations? (?<what>.*)");
 
   private final Oracle oracle;
   private final Verdict verdict;
@@ -55,7 +62,7 @@ final class FirstScreenChecks {
     if (oracle.product.path("exposure").isObject()) {
       for (var what : new String[] {"with a known vulnerability", "out of support"}) {
         verdict.require(
-            active.risk(Unit.INSTALLATIONS, risks.get(what)).least() == 0
+            active.onAnyDay(Unit.INSTALLATIONS, risks.get(what)).least() == 0
                 || sentences.stream().anyMatch(each -> words(each).endsWith(what)),
             "the first screen lacks",
             what);
@@ -71,7 +78,11 @@ final class FirstScreenChecks {
   private void sentence(MatchResult sentence) {
     var words = words(sentence);
     var amount = AMOUNT.matcher(words);
-    if (!amount.matches()) {
+    var uncounted = UNCOUNTED.matcher(words);
+    if (uncounted.matches()) {
+      uncounted(words, uncounted);
+      return;
+    } else if (!amount.matches()) {
       allClear(words);
       return;
     }
@@ -105,6 +116,28 @@ final class FirstScreenChecks {
       figure.set("fewerThan", number(amount.group("few")));
       oracle.share(words, number(amount.group("from")), figure, "atMost", of -> truth(what, of));
     }
+  }
+
+  /** Short-lived installations outside the total had that risk on some day of the week. */
+  private void uncounted(String words, Matcher line) {
+    var world = oracle.world;
+    var hasRisk =
+        risks.getOrDefault(
+            line.group("what"),
+            each ->
+                oracle
+                    .product
+                    .path("deprecations")
+                    .valueStream()
+                    .anyMatch(feature -> each.uses(Verdict.text(feature, "feature"))));
+    var most =
+        world.lately(7).stream().collect(groupingBy(Message::day)).values().stream()
+            .mapToDouble(day -> world.seeming(day, hasRisk.and(Message::isYoung)))
+            .max()
+            .orElse(0);
+    verdict.require(most > 0, "no short-lived installation has that risk", words);
+    verdict.between(words, number(line.group("count")), 1, Math.ceil(most) + verdict.halfStep());
+    verdict.enough(words, number(line.group("count")), most);
   }
 
   private Range truth(String what, Unit unit) {
@@ -142,7 +175,8 @@ final class FirstScreenChecks {
         words);
   }
 
-  private void allClear(String words) {
+  private void allClear(String sentence) {
+    var words = sentence.replace("active installation", "installation");
     Map<String, Predicate<Message>> exceptions =
         Map.of(
             "No installation has a known vulnerability",

@@ -4,6 +4,7 @@ import static dev.usagetelemetry.collector.oracle.Verdict.count;
 import static dev.usagetelemetry.collector.oracle.Verdict.installations;
 import static dev.usagetelemetry.collector.oracle.Verdict.number;
 import static dev.usagetelemetry.collector.oracle.Verdict.text;
+import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.oracle.Active.Unit;
 import java.time.LocalDate;
@@ -43,16 +44,42 @@ final class GroupChecks {
     }
     var rows = chart.path("rows");
     verdict.within(
-        "all bars of " + field,
-        LongNode.valueOf(total(chart)),
-        active.bar(Unit.NODES, each -> true));
+        "all nodes", LongNode.valueOf(oracle.allNodes), active.bar(Unit.NODES, each -> true));
+    var isApproximate = isApproximate(chart);
+    verdict.require(
+        isApproximate || total(chart) == oracle.allNodes, "a rest beside the bars of", field);
     for (var at = 0; at < rows.size(); at++) {
       var row = rows.get(at);
       var what = field + " " + row.get(0);
       var members = Oracle.group(field, row.get(0).asString(), Oracle.labels(chart));
-      verdict.within(what, row.get(1), active.bar(Unit.NODES, members));
-      verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) total(chart));
+      var nodes = active.bar(Unit.NODES, members);
       var installations = active.bar(Unit.INSTALLATIONS, members);
+      if (row.get(1).isNull()) {
+        // Without ids, a node is known to be only a part of an installation.
+        var least = active.group(Unit.INSTALLATIONS, members, members.negate()).least();
+        verdict.require(
+            isApproximate
+                && row.get(0).asString().equals("other")
+                && nodes.most() > 0
+                && least < world.minGroup(),
+            "a bar is hidden without a cause",
+            what);
+        continue;
+      }
+      verdict.within(what, row.get(1), nodes.widened(error(chart, row.get(0).asString())));
+      if (isApproximate) {
+        var atMost =
+            row.path(
+                chart
+                    .path("columns")
+                    .valueStream()
+                    .map(JsonNode::asString)
+                    .toList()
+                    .indexOf("percent at most"));
+        verdict.share(what, row.get(2), atMost, nodes, Range.exactly((double) oracle.allNodes));
+      } else {
+        verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) total(chart));
+      }
       // Without ids, a cluster whose nodes differ is a fraction in each of its bars.
       var least =
           world.hasIds()
@@ -62,24 +89,55 @@ final class GroupChecks {
           "installations of " + what,
           chart.path("installations").path(at),
           new Range(least, installations.truth(), installations.most()),
-          1);
+          isApproximate ? 2 : 1);
     }
   }
 
-  /** The version of most installations has a bar, unless that would tell of a small rest. */
-  void mostUsedVersion() {
-    for (var version : Releases.AGES.keySet()) {
-      Predicate<Message> runsIt = each -> each.version().equals(version);
-      var only = active.group(Unit.INSTALLATIONS, runsIt, runsIt.negate()).least();
-      var others = active.group(Unit.INSTALLATIONS, runsIt.negate(), runsIt).least();
-      var nodes = active.bar(Unit.NODES, runsIt).least();
-      if (Math.min(only, others) >= world.minGroup() && 2 * nodes > active.all(Unit.NODES).most()) {
-        verdict.require(
-            Oracle.labels(oracle.chart("version")).contains(version),
-            "the version of most nodes has no bar",
-            version);
-      }
+  /** Returns whether a chart tells its readers that not all its numbers are exact. */
+  static boolean isApproximate(JsonNode chart) {
+    return text(chart, "words").contains("approximate");
+  }
+
+  /**
+   * Returns the stated error of the nodes in a bar: that of a blurred bar, and that of a rounded
+   * one.
+   */
+  double error(JsonNode chart, String label) {
+    var row = chart.path("rows").path(Oracle.labels(chart).indexOf(label));
+    if (!isApproximate(chart) || !row.path(1).isNumber()) {
+      return 0;
     }
+    var field = text(chart, "id");
+    var hidden = Oracle.group(field, "other", Oracle.labels(chart));
+    var both = Oracle.group(field, label, Oracle.labels(chart)).or(hidden);
+    var hasHidden = chart.path("rows").valueStream().anyMatch(each -> each.get(1).isNull());
+    var blur =
+        hasHidden
+            ? Math.max(active.bar(Unit.NODES, hidden).most(), halfAGroup(world.lately(7), both))
+            : 0;
+    return blur
+        + (row.get(1).asLong() % world.minGroup() == 0
+            ? halfAGroup(world.lately(7), each -> true)
+            : 0);
+  }
+
+  /** Returns the nodes of half a smallest group of installations of the usual size, rounded up. */
+  private double halfAGroup(List<Message> messages, Predicate<Message> who) {
+    return verdict.halfStep()
+        * messages.stream().filter(who).collect(groupingBy(Message::day)).values().stream()
+            .mapToDouble(day -> Math.ceil(day.size() / Verdict.shares(day, each -> true) - 1e-6))
+            .max()
+            .orElse(1);
+  }
+
+  /** Returns the stated error of a point of a chart in which each node is in one line. */
+  double error(String field, JsonNode chart, LocalDate day, String series) {
+    var hidden = line(field, chart, day, "other");
+    var both = line(field, chart, day, series).or(hidden);
+    var hiddenNodes = count(world.on(day), hidden);
+    return Verdict.shares(world.on(day), hidden) >= world.minGroup()
+        ? 0
+        : Math.max(hiddenNodes, halfAGroup(world.on(day), both));
   }
 
   /** Who is behind a point of a chart over time. */
@@ -103,10 +161,14 @@ final class GroupChecks {
         (day, series, shown) -> {
           var truth = count(world.on(day), line(field, chart, day, series));
           var what = field + "." + series + " on " + day;
+          var error = error(field, chart, day, series);
           if (field.equals("version")) {
-            verdict.exact(what, shown, truth);
+            verdict.within(
+                what, shown, Range.exactly(truth).widened(isApproximate(chart) ? error : 0));
           } else {
-            verdict.rounded(what, shown, Range.exactly(truth), 1);
+            var hidesManyNodes = !world.hidesNothing() && error > verdict.halfStep();
+            verdict.rounded(
+                what, shown, Range.exactly(truth).widened(hidesManyNodes ? error : 0), 2);
           }
         });
   }
@@ -116,12 +178,13 @@ final class GroupChecks {
       for (var at = 1; at < row.size(); at++) {
         var version = chart.path("columns").get(at).asString();
         if (row.get(at).isNumber()) {
-          var nodes = world.on(world.releases().date(version).plusDays(row.get(0).asLong()));
+          // The chart of versions over time has the same nodes, and is judged against the truth.
+          var day = world.releases().date(version).plusDays(row.get(0).asLong());
           verdict.percent(
               "the spread of " + version,
               row.get(at),
-              count(nodes, each -> each.version().equals(version)),
-              nodes.size());
+              oracle.point("versions", day, version).asDouble(0),
+              world.on(day).size());
         }
       }
     }

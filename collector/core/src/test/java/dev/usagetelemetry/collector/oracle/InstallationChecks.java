@@ -88,11 +88,31 @@ final class InstallationChecks {
     oracle.measure("a bound of installations in percent", 100 * (shown.asDouble() / truth - 1));
   }
 
+  /** All days of the line count the same installations, and its caption says which. */
+  void line(JsonNode chart) {
+    var isAllShortLived =
+        world.days().size() == 1 || world.lately(7).stream().allMatch(oracle.isShortLived);
+    var withShortLived =
+        world.withTests()
+            || isAllShortLived
+            || text(chart, "words")
+                .contains("includes new and short-lived installations on every day");
+    oracle.eachDay(
+        chart, (day, series, shown) -> day(day, withShortLived ? "with tests" : series, shown));
+  }
+
   /** Without ids, it is between those that were up for a day and all starts. */
-  void day(LocalDate day, String series, JsonNode shown) {
+  private void day(LocalDate day, String series, JsonNode shown) {
     var nodes = world.on(day);
     if (world.hasIds()) {
       span(series, day, day, shown);
+      var shortLived = installations(nodes, isShortLived);
+      if (!series.equals("with tests")
+          && !world.isBridged(day)
+          && nodes.stream().noneMatch(Message::hasWrongClock)) {
+        verdict.enough(
+            "all but the installations on " + day, LongNode.valueOf((long) shortLived), shortLived);
+      }
     } else {
       verdict.between(
           "installations on " + day,
@@ -123,12 +143,7 @@ final class InstallationChecks {
             .mapToDouble(day -> installations(day, each -> true))
             .max()
             .orElse(0);
-    // A few short-lived ones are part of a day's installations, so that nobody can subtract them.
-    var isMerged = from.equals(to) && (Math.min(lasting, tests) < world.minGroup() && lasting > 0);
-    var truth =
-        series.equals("with tests") || (from.equals(to) && world.withTests()) || isMerged
-            ? lasting + tests
-            : lasting;
+    var truth = series.equals("with tests") ? lasting + tests : lasting;
     var clocks = installations(messages, Message::hasWrongClock);
     switch (series) {
       case "at least" -> verdict.between(what, shown, 0, all);
@@ -143,6 +158,12 @@ final class InstallationChecks {
               lasting,
               lasting + tests + 2 * clocks,
               from);
+        } else if (world.isBridged(to)) {
+          verdict.between(
+              what + ", after a change of ids",
+              shown,
+              least(truth - clocks),
+              most(truth + 3 * clocks));
         } else if (clocks > 0) {
           verdict.between(what, shown, lasting - clocks, lasting + tests + 3 * clocks);
         } else {

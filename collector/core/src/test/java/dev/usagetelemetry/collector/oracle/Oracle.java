@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,7 +29,11 @@ final class Oracle {
   /** What the shares count. */
   final Active.Unit unit;
 
-  private Oracle(World world, Verdict verdict, JsonNode product) {
+  /** The nodes of the active installations, as the figures have them. */
+  final long allNodes;
+
+  private Oracle(World world, Verdict verdict, JsonNode product, long allNodes) {
+    this.allNodes = allNodes;
     this.world = world;
     this.verdict = verdict;
     this.product = product;
@@ -89,7 +94,8 @@ final class Oracle {
         mostOnADay);
     var page = published.page();
     if (product.isObject()) {
-      var oracle = new Oracle(world, verdict, product);
+      var oracle = new Oracle(world, verdict, product, figures.at("/inventory/nodes").asLong(0));
+      new PictureChecks(oracle, page).judge();
       page = new FirstScreenChecks(oracle).judge(page);
       oracle.judgeProduct();
       new ServiceChecks(world, verdict).judge(published);
@@ -157,7 +163,7 @@ final class Oracle {
         case "versions" -> groups.overTime("version", chart);
         case "versions.spread" -> groups.spread(chart);
         case "advisories.spread" -> eachDay(chart, risks::fix);
-        case "installations" -> eachDay(chart, installations::day);
+        case "installations" -> installations.line(chart);
         case "installations.weeks", "installations.months" -> installations.spans(chart);
         case "uses:all" -> uses.chart(chart, "");
         case "uses-of:commands" -> uses.chart(chart, "commands.");
@@ -178,7 +184,6 @@ final class Oracle {
     product.path("tallies").forEach(uses::unused);
     product.path("changes").forEach(new ChangeChecks(this)::sentence);
     risks.exposure(product.path("exposure"));
-    groups.mostUsedVersion();
   }
 
   /** Judges one number of a chart over time. */
@@ -205,6 +210,23 @@ final class Oracle {
     return find(product.path("charts"), "id", id);
   }
 
+  /** Returns the total of the first screen, which other checks hold against the truth. */
+  long total(Active.Unit of) {
+    return of == Active.Unit.NODES
+        ? allNodes
+        : Stream.of("installations", "tests")
+            .mapToLong(id -> find(product.path("headlines"), "id", id).path("number").asLong(0))
+            .sum();
+  }
+
+  /** Returns a point of a chart over time, which is missing if the chart lacks it. */
+  JsonNode point(String id, LocalDate day, String series) {
+    var chart = chart(id);
+    var column =
+        chart.path("columns").valueStream().map(JsonNode::asString).toList().indexOf(series);
+    return chart.path("rows").path(labels(chart).indexOf(day.toString())).path(column);
+  }
+
   /** Missing if there is none. */
   static JsonNode find(JsonNode several, String key, String value) {
     return several
@@ -220,6 +242,9 @@ final class Oracle {
 
   /** "Other" has those who are in none of the groups beside it. */
   static Predicate<Message> group(String field, String label, List<String> beside) {
+    if (label.endsWith(" or other")) {
+      return group(field, "other", beside.stream().filter(each -> !each.equals(label)).toList());
+    }
     return label.equals("other")
         ? beside.stream()
             .map(each -> Message.inGroup(field, each))

@@ -255,10 +255,19 @@ final class OtherOutputs {
             .at("/products/0/charts")
             .valueStream()
             .filter(chart -> text(chart, "kind").equals("BARS"))
+            // A hidden group has no percentage, and a range has two.
+            .filter(
+                chart ->
+                    chart.path("rows").valueStream().allMatch(row -> row.get(1).isNumber())
+                        && !chart.path("columns").toString().contains("percent at most"))
             // A node may have several components, or none.
             .filter(chart -> !text(chart, "id").equals(Component.FIELD))
             .map(chart -> "data-table=\"" + text(chart, "id") + '"');
-    Stream.concat(tables, Stream.of("data-inventory=\"java\""))
+    var inventory =
+        page.contains("some numbers are approximate so that")
+            ? Stream.<String>empty()
+            : Stream.of("data-inventory=\"java\"");
+    Stream.concat(tables, inventory)
         .mapToInt(page::indexOf)
         .filter(at -> at >= 0)
         .forEach(at -> addsUp(page.substring(at, page.indexOf("</table>", at))));

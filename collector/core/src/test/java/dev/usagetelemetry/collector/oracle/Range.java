@@ -14,6 +14,11 @@ record Range(double least, double truth, double most) {
     return new Range(truth, truth, truth);
   }
 
+  /** Allows for a stated error. Somebody never becomes nobody. */
+  Range widened(double error) {
+    return new Range(Math.max(Math.min(1, least), least - error), truth, most + error);
+  }
+
   Range plus(Range other) {
     return new Range(least + other.least, truth + other.truth, most + other.most);
   }

@@ -246,8 +246,7 @@ final class RiskChecks {
     }
     verdict.keys(inventory, "day nodes unrecognized answers versions java");
     var all = inventory.path("nodes").asInt();
-    verdict.exact(
-        "all nodes", inventory.path("nodes"), (double) GroupChecks.total(oracle.chart("version")));
+    verdict.within("all nodes", inventory.path("nodes"), nodes(each -> true));
     verdict.exact("unrecognized nodes", inventory.path("unrecognized"), 0);
     inventory.path("answers").forEach(this::answer);
     verdict.require(
@@ -272,7 +271,10 @@ final class RiskChecks {
       var who =
           Oracle.group("version", text(item, "version"), versions)
               .and(world.hidesNothing() ? Message.inGroup(JAVA, text(item, "java")) : each -> true);
-      verdict.within("the inventory's " + item, item.path("nodes"), nodes(who));
+      verdict.within(
+          "the inventory's " + item,
+          item.path("nodes"),
+          nodes(who).widened(error("version", text(item, "version"))));
       verdict.within(
           "insecure " + item, item.path("insecure"), nodes(who.and(each -> each.uses(INSECURE))));
       verdict.within(
@@ -287,11 +289,22 @@ final class RiskChecks {
         verdict.within(
             "the inventory's Java",
             java.path("nodes"),
-            nodes(Message.inGroup(JAVA, text(java, "version"))));
+            nodes(Message.inGroup(JAVA, text(java, "version")))
+                .widened(error(JAVA, text(java, "version"))));
       }
     }
-    verdict.require(rest == 0, "nodes on no Java", rest);
+    verdict.require(
+        rest == 0
+            || GroupChecks.isApproximate(
+                oracle.chart(oracle.chart(JAVA).isObject() ? JAVA : "version")),
+        "nodes on no Java",
+        rest);
     fleet.path("rows").forEach(this::row);
+  }
+
+  /** The inventory repeats the bars of a chart, with their errors. */
+  private double error(String field, String label) {
+    return new GroupChecks(oracle).error(oracle.chart(field), label);
   }
 
   /** The truth is between "yes" and its sum with the unknown ones, apart from rounding. */
@@ -306,7 +319,14 @@ final class RiskChecks {
             "unsupported_java", each -> each.number(JAVA) == 8);
     var question = text(answer, "question");
     var who = requireNonNull(questions.get(question), answer::toString);
-    var off = List.of("exposed", "unsupported").contains(question) ? verdict.halfStep() : 0;
+    var field =
+        Map.of("insecure", INSECURE, "unsupported", "version", "unsupported_java", JAVA)
+            .getOrDefault(question, "");
+    var off =
+        (List.of("exposed", "unsupported").contains(question) ? verdict.halfStep() : 0)
+            + Oracle.labels(oracle.chart(field)).stream()
+                .mapToDouble(label -> error(field, label))
+                .sum();
     var yes = nodes(who);
     var unknown = answer.path("unknown").asInt();
     verdict.between(

@@ -33,7 +33,7 @@ final class UseChecks {
    * Those of whom any message is of some kind, the short-lived ones with their busiest day. If ids
    * do not link all days, a figure may be as low as those of a single day.
    */
-  private Range having(List<Message> messages, Unit unit, Predicate<Message> who) {
+  private Range atATime(List<Message> messages, Unit unit, Predicate<Message> who) {
     ToDoubleFunction<List<Message>> real =
         some ->
             unit == Unit.NODES
@@ -58,6 +58,40 @@ final class UseChecks {
         Math.max(Math.min(1, most), most * Math.min(1, oracle.active.all(unit).least() / all)),
         truth,
         Math.max(Math.signum(most), most));
+  }
+
+  /**
+   * The same, but the last 7 days are of the active installations: they have the same short-lived
+   * ones as the bars, and the same total. A longer period has at least as many.
+   */
+  private Range having(List<Message> messages, Unit unit, Predicate<Message> who) {
+    var range = atATime(messages, unit, who);
+    var week = world.lately(7);
+    if (week.isEmpty()
+        || messages.size() < week.size()
+        || !messages.contains(week.get(0))
+        || !messages.contains(week.get(week.size() - 1))) {
+      return range;
+    }
+    var least = range.least();
+    var most = range.most();
+    if (world.hasIds()) {
+      var shortLived = week.stream().filter(oracle.isShortLived).toList();
+      var onBusiestDay = busiest(shortLived, day -> installations(day, who));
+      var onLastDay = installations(world.on(world.last()), oracle.isShortLived.and(who));
+      least -= messages.size() == week.size() ? onBusiestDay - onLastDay : 0;
+      most +=
+          Math.min(
+              installations(shortLived, who) - onBusiestDay,
+              oracle.active.tests(unit, each -> true).most());
+    }
+    var all = atATime(week, unit, each -> true);
+    var total = oracle.active.all(unit);
+    // Where ids do not link the week, the counts are scaled to the total of the figures.
+    var factor =
+        oracle.active.isLinked ? 1 : Math.max(1, oracle.total(unit) / Math.max(1, all.least()));
+    return new Range(
+        Math.max(0, least), range.truth(), Math.min(most * factor, Math.max(most, total.most())));
   }
 
   private static double busiest(List<Message> messages, ToDoubleFunction<List<Message>> count) {
@@ -137,8 +171,17 @@ final class UseChecks {
     verdict.share(
         "users of " + what, figure.path("percent"), figure.path("percentAtMost"), users, reporting);
     verdict.enough("users of " + what, figure.path("users"), installations.most());
-    verdict.fewerThan(
-        "users of " + what, figure.path("users"), figure.path("fewerThan"), installations);
+    // If only short-lived installations outside the total had a use, the number is unknown, and
+    // never 0.
+    var isUnknown = figure.path("users").isNull() && !figure.path("fewerThan").isNumber();
+    if (!isUnknown || installations.least() > 0 || installations.truth() == 0) {
+      verdict.fewerThan(
+          "users of " + what, figure.path("users"), figure.path("fewerThan"), installations);
+    }
+    verdict.require(
+        figure.path("users").asInt(1) > 0 || installations.truth() == 0,
+        "nobody in spite of a use",
+        what);
     if (figure.path("percent").isNumber()
         && figure.path("days").asInt(0) == 7
         && reporting.truth() >= 10) {
@@ -265,6 +308,8 @@ final class UseChecks {
       return;
     }
     var all = world.on(day);
+    // After a change of ids, nothing tells which of the restarted servers were there before.
+    var isBridged = world.isBridged(day);
     var withTests =
         world.withTests()
             || world.lately(7).stream()
@@ -278,7 +323,10 @@ final class UseChecks {
             .toList();
     var truth = counted.stream().mapToDouble(each -> each.usesADay(field)).sum();
     var clocks =
-        all.stream().filter(Message::hasWrongClock).mapToDouble(each -> each.usesADay(field)).sum();
+        all.stream()
+            .filter(each -> each.hasWrongClock() || (isBridged && each.isYoung()))
+            .mapToDouble(each -> each.usesADay(field))
+            .sum();
     var digits = world.hidesNothing() ? 0 : 0.05;
     var most = world.hasIds() ? 1 : (shares(all, each -> true) + 1) / shares(counted, each -> true);
     var least = world.hasIds() ? 1 : withTests ? 0.5 : 1 - 1 / shares(counted, each -> true);

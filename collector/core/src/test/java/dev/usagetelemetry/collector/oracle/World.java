@@ -133,10 +133,37 @@ record World(
     return during(today.minusDays(number), lastShown());
   }
 
+  /**
+   * Returns whether the manual calls a day's lasting installations an estimate: ids have changed in
+   * the last two weeks, and some installations restart so often that new ids make them look new.
+   */
+  boolean isBridged(LocalDate day) {
+    var change = LocalDate.ofEpochDay(last.toEpochDay() / 90 * 90);
+    if (!hasIds || day.isBefore(change) || !last.isBefore(change.plusDays(14))) {
+      return false;
+    }
+    var known = new HashSet<Integer>();
+    for (var messages : days.headMap(change, false).values()) {
+      if (messages.stream()
+          .anyMatch(each -> each.isYoung() && known.contains(each.server().cluster()))) {
+        return true;
+      }
+      messages.forEach(each -> known.add(each.server().cluster()));
+    }
+    return false;
+  }
+
   /** Whether its installation had been up for less than a day, and was seen on no other day. */
   Predicate<Message> isShortLived(LocalDate until) {
+    // While a change of ids is bridged, an installation of the old ids is still known.
+    var bridged = isBridged(last) ? last.toEpochDay() / 90 : -1;
     Function<Message, Long> id =
         message -> message.server().cluster() * 1_000L + (hasIds ? message.time() / DAY / 90 : 0);
+    var earlier =
+        during(days.firstKey(), until).stream()
+            .filter(each -> each.time() / DAY / 90 < bridged)
+            .map(each -> each.server().cluster())
+            .collect(Collectors.toSet());
     var lasting = new HashSet<Long>();
     var seen = new HashMap<Long, LocalDate>();
     for (var message : during(days.firstKey(), until)) {
@@ -145,7 +172,10 @@ record World(
         lasting.add(id.apply(message));
       }
     }
-    return message -> !lasting.contains(id.apply(message));
+    return message ->
+        !lasting.contains(id.apply(message))
+            && !(message.time() / DAY / 90 == bridged
+                && earlier.contains(message.server().cluster()));
   }
 
   /**

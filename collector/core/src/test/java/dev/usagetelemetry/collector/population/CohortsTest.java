@@ -32,12 +32,13 @@ class CohortsTest {
           tests of many kinds do not either   | 5:a=30 6:b=30 7:c=30          | c=30
           a process that lasts was no test    | 5:A=9 5:a=9 6:A2=9 7:A=9      | A=9
           a restart is no newcomer            | 5:A=40 5:B=60 7:B=60 7:a=40   | A=40 B=60
+          nor is one of an earlier day        | 5:A=6 5:a=7 7:A=10 7:a=3      | A=10 a=3
           no rare kind is lost in a top-up    | 5:A=99 5:B=1 7:C=90           | A=9 B=1 C=90
           today adds only what is more        | 7:A=5 7:B=5 8:A=3 8:B=7 8:c=1 | A=5 B=7 c=1
           """)
   void the_last_day_is_topped_up_to_the_busiest_one(String name, String week, String expected) {
     var counted = new TreeMap<Character, Long>();
-    for (var quota : Cohorts.quotas(sizes(week), DAY_0.plusDays(7))) {
+    for (var quota : Cohorts.quotas(sizes(week), DAY_0.plusDays(7), 0)) {
       var kind = (char) quota.cohort().kind();
       counted.merge(kind, quota.lasting(), Long::sum);
       counted.merge(Character.toLowerCase(kind), quota.counted() - quota.lasting(), Long::sum);
@@ -49,7 +50,7 @@ class CohortsTest {
 
   @Test
   void short_lived_ones_that_do_not_count_are_still_listed_for_risks() {
-    assertThat(Cohorts.quotas(sizes("5:a=30 7:b=50"), DAY_0.plusDays(7)))
+    assertThat(Cohorts.quotas(sizes("5:a=30 7:b=50"), DAY_0.plusDays(7), 0))
         .map(quota -> quota.counted() + " of " + quota.listed())
         .containsExactly("0 of 30", "50 of 50");
   }

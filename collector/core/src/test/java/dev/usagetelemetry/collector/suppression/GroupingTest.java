@@ -4,10 +4,13 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that nobody can see or compute a group with fewer installations than allowed. */
@@ -16,58 +19,90 @@ class GroupingTest {
   private static final int MIN_GROUP = 20;
 
   @Test
-  void listsTheLargestGroupFirst() {
-    assertThat(Grouping.of(MIN_GROUP, List.of(cell("a", 20), cell("b", 300))))
-        .containsExactly(cell("b", 300), cell("a", 20));
+  void the_largest_group_is_first() {
+    assertThat(shown(MIN_GROUP, cell("a", 20), cell("b", 300))).containsExactly("b 300", "a 20");
   }
 
   @Test
-  void mergesASmallGroupWithTheSmallestLargeOne() {
-    assertThat(Grouping.of(MIN_GROUP, List.of(cell("a", 3), cell("b", 30), cell("c", 40))))
-        .as("40 is shown, and what is left of the 73 is at least 20")
-        .map(GroupingTest::words)
-        .containsExactly("c 40", "other 33");
+  void a_small_group_blurs_the_smallest_large_one_and_hides_none() {
+    assertThat(shown(MIN_GROUP, cell("a", 3), cell("b", 35), cell("c", 40)))
+        .containsExactly("c 40", "b 28");
+    assertThat(shown(MIN_GROUP, cell("a", 5), cell("b", 300))).containsExactly("b 295");
   }
 
   @Test
-  void mergesOnlySmallGroupsIfTheyAreLargeTogether() {
-    assertThat(Grouping.of(MIN_GROUP, List.of(cell("a", 12), cell("b", 11), cell("c", 40))))
-        .map(GroupingTest::words)
-        .containsExactly("c 40", "other 23");
-  }
-
-  @Test
-  void showsNothingAboutTooFewNodes() {
-    assertThat(Grouping.of(MIN_GROUP, List.of(cell("a", 12), cell("b", 7)))).isEmpty();
-  }
-
-  @Test
-  void showsEveryGroupIfTheMinimumIsOne() {
-    assertThat(Grouping.of(1, List.of(cell("a", 1), cell("b", 2))))
-        .containsExactly(cell("b", 2), cell("a", 1));
-  }
-
-  @Test
-  void showsOnlyLargeGroupsAndCountsAllNodes() {
-    var random = new Random(1);
-    for (var trial = 0; trial < 10_000; trial++) {
-      var cells = new ArrayList<Cell>();
-      for (var label = 0; label < 1 + random.nextInt(8); label++) {
-        cells.add(cell(label == 7 ? Grouping.OTHER : "v" + label, random.nextInt(60)));
+  void the_numbers_are_the_same_however_many_are_hidden() {
+    for (var both = 40; both < 140; both++) {
+      for (var few = 2; few < MIN_GROUP; few++) {
+        assertThat(shares(cell("rare", few), cell("old", both - few), cell("new", 200)))
+            .isEqualTo(shares(cell("rare", 1), cell("old", both - 1), cell("new", 200)));
       }
-      var all = cells.stream().mapToLong(Cell::nodes).sum();
-      var shown = Grouping.of(MIN_GROUP, 4, cells);
-      assertThat(shown).allMatch(cell -> cell.nodes() >= MIN_GROUP);
-      assertThat(shown.stream().mapToLong(Cell::nodes).sum()).isEqualTo(all < MIN_GROUP ? 0 : all);
     }
   }
 
   @Test
-  void mergesRareSizesWithTheNextStep() {
-    assertThat(cells(steps(MIN_GROUP, Map.of(0L, 5L, 1L, 30L, 2L, 25L, 100L, 4L), "")))
-        .as("the largest of a few values is not told")
+  void small_groups_that_are_large_together_leave_all_numbers_exact() {
+    assertThat(shown(MIN_GROUP, cell("a", 12), cell("b", 11), cell("c", 40)))
+        .containsExactly("c 40", "other 23");
+  }
+
+  @Test
+  void too_few_nodes_show_nothing() {
+    assertThat(shown(MIN_GROUP, cell("a", 12), cell("b", 7))).isEmpty();
+  }
+
+  @Test
+  void every_group_is_shown_if_the_minimum_is_one() {
+    assertThat(shown(1, cell("a", 1), cell("b", 2))).containsExactly("b 2", "a 1");
+  }
+
+  @Test
+  void every_large_group_is_named_and_no_number_is_small_or_far_off() {
+    var random = new Random(1);
+    for (var trial = 0; trial < 10_000; trial++) {
+      var nodes = new HashMap<String, Headcount>();
+      for (var label = 0; label < 1 + random.nextInt(8); label++) {
+        nodes.put("v" + label, Headcount.of(random.nextInt(60)));
+      }
+      var breakdown = new Threshold(MIN_GROUP).breakdown(nodes);
+
+      nodes.forEach(
+          (label, truth) -> {
+            var count = breakdown.count(label);
+            assertThat(count != null).isEqualTo(truth.count() >= MIN_GROUP);
+            if (count != null) {
+              assertThat(count.number().longValue())
+                  .isGreaterThanOrEqualTo(MIN_GROUP)
+                  .isBetween(truth.count() - 10, truth.count() + 10);
+            }
+          });
+    }
+  }
+
+  @Test
+  void a_chart_over_time_does_not_name_the_day_on_which_a_few_were_there() {
+    var days = new TreeMap<Integer, Map<String, Headcount>>();
+    days.put(1, Map.of("a", Headcount.of(100), "b", Headcount.of(103)));
+    days.put(2, Map.of("a", Headcount.of(99), "b", Headcount.of(103), "rare", Headcount.of(1)));
+    days.put(3, Map.of("a", Headcount.of(100), "b", Headcount.of(98)));
+
+    assertThat(new Threshold(MIN_GROUP).breakdowns(days).values())
+        .as("the same group is blurred on each day")
+        .map(day -> day.count("a") + " " + day.count("b"))
+        .containsExactly("90 103", "90 103", "90 98");
+  }
+
+  @Test
+  void rare_sizes_are_merged_with_each_other_and_never_with_a_common_one() {
+    assertThat(cells(steps(MIN_GROUP, Map.of(1L, 5L, 2L, 30L, 5L, 15L, 20L, 15L, 100L, 4L), "")))
+        .as("neither the least nor the largest of a few values is told")
         .map(GroupingTest::words)
-        .containsExactly("0 to 1 35", "2 or more 29");
+        .containsExactly("0 to 1 5", "2 to 4 30", "5 or more 34");
+  }
+
+  @Test
+  void a_range_that_has_every_value_is_left_out() {
+    assertThat(steps(MIN_GROUP, Map.of(1L, 15L, 5L, 15L), "")).isEmpty();
   }
 
   @Test
@@ -79,19 +114,21 @@ class GroupingTest {
   }
 
   @Test
-  void showsOnlyLargeStepsAndCountsAllNodes() {
+  void ranges_have_all_nodes_and_keep_each_common_step_apart() {
     var random = new Random(2);
     for (var trial = 0; trial < 10_000; trial++) {
-      Map<Long, Long> counts = new java.util.HashMap<>();
-      for (var step : new long[] {0, 1, 2, 5, 10, 20, 50}) {
+      var counts = new HashMap<>(Map.of(10L, 25L));
+      for (var step : new long[] {0, 1, 2, 5, 20, 50}) {
         if (random.nextBoolean()) {
           counts.put(step, 1L + random.nextInt(40));
         }
       }
-      var all = counts.values().stream().mapToLong(Long::longValue).sum();
-      var shown = cells(steps(MIN_GROUP, counts, ""));
-      assertThat(shown).allMatch(cell -> cell.nodes() >= MIN_GROUP);
-      assertThat(shown.stream().mapToLong(Cell::nodes).sum()).isEqualTo(all < MIN_GROUP ? 0 : all);
+
+      var ranges = cells(steps(MIN_GROUP, counts, ""));
+
+      assertThat(ranges).map(GroupingTest::words).contains("10 to 19 25");
+      assertThat(ranges.stream().mapToLong(Cell::nodes).sum())
+          .isEqualTo(counts.values().stream().mapToLong(Long::longValue).sum());
     }
   }
 
@@ -102,9 +139,12 @@ class GroupingTest {
   @Test
   void oneInstallationIsASmallGroupHoweverManyNodesItHas() {
     var customer = new Cell("a", new Headcount(200, 1, 1));
-    assertThat(Grouping.of(MIN_GROUP, List.of(customer, cell("b", 30), cell("c", 40))))
-        .map(GroupingTest::words)
-        .containsExactly("c 40", "other 230");
+    var larger = new Cell("a", new Headcount(210, 1, 1));
+
+    assertThat(shown(MIN_GROUP, customer, cell("b", 430), cell("c", 500)))
+        .as("its nodes cannot be told")
+        .containsExactly("c 500", "b 310")
+        .isEqualTo(shown(MIN_GROUP, larger, cell("b", 420), cell("c", 500)));
   }
 
   @Test
@@ -112,7 +152,23 @@ class GroupingTest {
     var cells = new ArrayList<>(List.of(cell("common", 40)));
     IntStream.range(0, 25)
         .forEach(at -> cells.add(new Cell("rare " + at, new Headcount(1, 1, 1 / 25.0))));
-    assertThat(Grouping.of(MIN_GROUP, cells)).map(Cell::label).containsExactly(Grouping.OTHER);
+    assertThat(breakdown(MIN_GROUP, cells.toArray(Cell[]::new)).labels()).containsExactly("common");
+  }
+
+  private static Breakdown breakdown(int minGroup, Cell... cells) {
+    return new Threshold(minGroup)
+        .breakdown(Stream.of(cells).collect(toMap(Cell::label, Cell::members)));
+  }
+
+  private static List<String> shown(int minGroup, Cell... cells) {
+    var breakdown = breakdown(minGroup, cells);
+    return breakdown.labels().stream().map(label -> label + " " + breakdown.count(label)).toList();
+  }
+
+  private static List<Proportion> shares(Cell... cells) {
+    return Stream.of("old", "new", "rare", Grouping.OTHER)
+        .map(breakdown(MIN_GROUP, cells)::share)
+        .toList();
   }
 
   private static String words(Cell cell) {

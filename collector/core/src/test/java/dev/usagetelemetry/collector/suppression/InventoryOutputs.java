@@ -51,7 +51,7 @@ final class InventoryOutputs {
 
   void answer(String question, String answer, long nodes) {
     switch (question) {
-      case "reported" -> sum(VERSION, value -> true, nodes);
+      case "reported" -> judge.product(nodes);
       case "insecure" ->
           sum(
               RandomFleet.INSECURE,
@@ -93,26 +93,33 @@ final class InventoryOutputs {
   }
 
   void version(String version, long nodes) {
-    sum(VERSION, bar(version), nodes);
+    sum(VERSION, bar(version), nodes, false);
   }
 
   void java(String java, long nodes) {
-    sum(JAVA, bar(java), nodes);
+    sum(JAVA, bar(java), nodes, false);
   }
 
   private static Predicate<String> bar(String value) {
     return (value.equals("unknown") ? "absent" : value)::equals;
   }
 
-  /** Without a chart, the field is unknown for all nodes. */
+  /**
+   * Without a chart, the field is unknown for all nodes. An answer has a hidden bar as a smallest
+   * group.
+   */
   private void sum(String field, Predicate<String> counts, long nodes) {
-    var bars = bars(field);
-    if (bars.isEmpty() && !field.equals(VERSION)) {
-      judge.inventory(VERSION, counts.test("absent") ? bars(VERSION) : Map.of(), nodes);
-    } else {
-      bars.keySet().removeIf(counts.negate());
-      judge.inventory(field, bars, nodes);
+    sum(field, counts, nodes, true);
+  }
+
+  private void sum(String field, Predicate<String> counts, long nodes, boolean isAnswer) {
+    var isCharted = !judge.bars(field).isEmpty() || field.equals(VERSION);
+    var bars = bars(isCharted ? field : VERSION);
+    if (isAnswer && judge.hidesABar(isCharted ? field : VERSION)) {
+      bars.put("other", (long) judge.minGroup());
     }
+    bars.keySet().removeIf(bar -> !counts.test(isCharted ? bar : "absent"));
+    judge.inventory(field, bars, nodes);
   }
 
   private Map<String, Long> bars(String field) {

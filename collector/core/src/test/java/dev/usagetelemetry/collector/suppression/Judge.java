@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.usagetelemetry.collector.suppression.RandomFleet.Report;
 import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -145,7 +148,7 @@ final class Judge {
         id,
         headline.path("number").asLong(),
         headline.path("atMost").asLong(0),
-        part(LAST, who, countsNodes(), hasBars ? bars("version").keySet() : Set.of()));
+        part(LAST, who, countsNodes(), hasBars ? exactVersions(LAST, bars("version")) : Set.of()));
   }
 
   void trend(String chart, String series, LocalDate day, long number) {
@@ -154,8 +157,7 @@ final class Judge {
       case "nodes" -> exactly(what, number, on(day));
       case "versions" -> {
         var who = on(day).and(among("version", series, versionsOn(day).keySet()));
-        exactly(what, number, who);
-        noneOrEnough("all but " + what, on(day).and(who.negate()));
+        bar(what, number, who, day, versionsOn(day), "versions");
       }
       case "installations" -> enough(what, Math.min(number, count(on(day))));
       case "installations.weeks" ->
@@ -176,7 +178,7 @@ final class Judge {
                       ExposureOutputs.VERSIONS.get(
                           series + (series.endsWith("1") ? " critical" : " low"))),
                   true,
-                  versionsOn(day).keySet()));
+                  exactVersions(day, versionsOn(day))));
       default -> fail("unknown chart " + chart);
     }
   }
@@ -194,9 +196,10 @@ final class Judge {
               .and(who.negate())
               .and(
                   whole == all() ? any -> true : version(ExposureOutputs.VERSIONS.get("affected")));
+      var exact = exactVersions(LAST, bars("version"));
       var areBars =
-          bars("version").keySet().stream()
-              .map(bar -> isCharted.and(among("version", bar, bars("version").keySet())))
+          exact.stream()
+              .map(bar -> isCharted.and(among("version", bar, exact)))
               .allMatch(bar -> nodes(bar.and(who)) == 0 || nodes(bar.and(who.negate())) == 0);
       // It may have to absorb those without a version, if they are a few installations.
       var unknown = running(List.of("absent"));
@@ -314,9 +317,74 @@ final class Judge {
         enough(what, Math.min(nodes, count(members)));
       }
     } else {
-      exactly(what, nodes, members);
-      noneOrEnough("all but " + what, isCharted.and(members.negate()));
+      var bars = field.equals("components") ? Map.of(value, nodes) : bars(field);
+      bar(what, nodes, members, LAST, bars, field);
     }
+  }
+
+  /**
+   * A bar is exact and leaves no small group. Or its chart says that it is approximate, and then
+   * what the bars leave of the total does not follow a small group.
+   */
+  private void bar(
+      String what,
+      long number,
+      Predicate<Report> who,
+      LocalDate day,
+      Map<String, Long> bars,
+      String chart) {
+    var rest = nodes(on(day)) - bars.values().stream().mapToLong(Long::longValue).sum();
+    var isSmallRest =
+        count(on(day).and(who.negate())) < minGroup && nodes(on(day).and(who.negate())) > 0;
+    if (!isApproximate(chart) || (chart.equals("components") && !isSmallRest)) {
+      exactly(what, number, who);
+      noneOrEnough("all but " + what, on(day).and(who.negate()));
+      return;
+    }
+    enough(what, Math.min(number, count(who)));
+    var areRounded = bars.values().stream().allMatch(each -> each % minGroup == 0);
+    assertThat(
+            areRounded
+                || bars.containsValue((long) minGroup)
+                || isBlurred(rest)
+                || (rest == 0 && !isSmallRest))
+        .as("%s leaves %d beside %s", what, rest, bars)
+        .isTrue();
+  }
+
+  /**
+   * Returns whether a rest is a multiple of half a smallest group, which says nothing about its
+   * size.
+   */
+  private boolean isBlurred(long rest) {
+    return rest > 0 && (2 * rest % minGroup == 0 || (2 * rest + 1) % minGroup == 0);
+  }
+
+  boolean isApproximate(String chart) {
+    return chart(chart).path("words").asString("").contains("approximate");
+  }
+
+  /** Returns whether a chart has a bar without a number. */
+  boolean hidesABar(String chart) {
+    return chart(chart).path("rows").valueStream().anyMatch(row -> row.get(1).isNull());
+  }
+
+  /**
+   * Returns the versions whose exact nodes a reader knows. A blurred one is known only with
+   * "other".
+   */
+  private Set<String> exactVersions(LocalDate day, Map<String, Long> bars) {
+    var exact = new HashSet<>(bars.keySet());
+    if (!bars.isEmpty()
+        && bars.values().stream().mapToLong(Long::longValue).sum() != nodes(on(day))) {
+      exact.remove(
+          bars.keySet().stream()
+              .filter(bar -> bars.get(bar) != nodes(on(day).and(having("version", bar))))
+              .findAny()
+              .orElse(Collections.min(bars.keySet(), Comparator.comparing(bars::get))));
+      exact.add("other");
+    }
+    return exact;
   }
 
   void installations(String field, String value, long installations) {
@@ -492,7 +560,11 @@ final class Judge {
   /** The nodes of each value in a chart of the last day. */
   Map<String, Long> bars(String field) {
     var bars = new HashMap<String, Long>();
-    chart(field).path("rows").forEach(row -> bars.put(row.get(0).asString(), row.get(1).asLong()));
+    chart(field)
+        .path("rows")
+        .valueStream()
+        .filter(row -> row.get(1).isNumber())
+        .forEach(row -> bars.put(row.get(0).asString(), row.get(1).asLong()));
     return bars;
   }
 
@@ -525,6 +597,11 @@ final class Judge {
         List.of("jobs", "logins").contains(field)
             ? report -> report.number(field + "." + series) > 0
             : having(field, series);
+    var rest = on(day).and(who.negate());
+    if (nodes > 0 && count(rest) < minGroup && isBlurred(nodes(on(day)) - nodes)) {
+      enough(field + " " + series + " on " + day, Math.min(nodes, count(on(day).and(who))));
+      return;
+    }
     rounded(
         field + " " + series + " on " + day,
         nodes,
@@ -560,7 +637,7 @@ final class Judge {
             && RandomFleet.line(version).equals(value);
       }
       var actual = field.equals("gossip") ? report.members().size() : report.value(field);
-      if (value.equals("other")) {
+      if (value.equals("other") || value.endsWith(" or other")) {
         return true;
       } else if (actual instanceof Integer number && isRange) {
         var to = range.group(range.group(2) == null ? 1 : 2);

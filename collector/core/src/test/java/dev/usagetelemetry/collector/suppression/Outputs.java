@@ -95,7 +95,10 @@ final class Outputs {
       }
       if (text(chart, "kind").equals("BARS")) {
         var shown = chart.path("rows").valueStream().mapToLong(row -> row.get(1).asLong()).sum();
-        assertThat(id.equals("components") || shown == product.path("nodes").asLong())
+        assertThat(
+                id.equals("components")
+                    || judge.isApproximate(id)
+                    || shown == product.path("nodes").asLong())
             .as("no rest beside %s", id)
             .isTrue();
       }

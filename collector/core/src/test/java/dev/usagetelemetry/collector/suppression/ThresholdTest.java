@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ class ThresholdTest {
     assertThat(threshold.count(20)).hasToString("20");
     assertThat(threshold.count(CUSTOMER)).isNull();
     assertThat(threshold.count(CUSTOMER.plus(Headcount.of(19)))).hasToString("219");
-    assertThat(threshold.mean(19.9)).isNull();
+
     assertThat(threshold.rounded(Headcount.of(19))).isNull();
     assertThat(threshold.countOrZero(0)).hasToString("0");
     assertThat(new Threshold(0).nonZeroCount(0)).isNull();
@@ -48,15 +49,28 @@ class ThresholdTest {
 
   @Test
   void two_figures_never_differ_by_a_small_group() {
-    assertThat(threshold.superset(119, 100)).isNull();
-    assertThat(threshold.superset(120, 100)).hasToString("120");
     assertThat(threshold.upperEnd(100, 101)).hasToString("120");
-    assertThat(threshold.partOrAll(100, 119)).isEqualTo(119);
-    assertThat(threshold.partOrAll(100, 120)).isEqualTo(100);
-    assertThat(threshold.installationsOfGroups(List.of(63L, 45L), 108)).hasToString("[63, 45]");
-    assertThat(threshold.installationsOfGroups(List.of(63L, 45L), 106))
-        .as("two are in both")
-        .hasToString("[60, 40]");
+    assertThat(threshold.maySetApart(100, 119)).isFalse();
+    assertThat(threshold.maySetApart(19, 119)).isFalse();
+    assertThat(threshold.maySetApart(100, 120)).isTrue();
+  }
+
+  @Test
+  void shares_differ_only_if_rounding_cannot_explain_it() {
+    BiPredicate<Integer, Integer> differ =
+        (one, other) ->
+            requireNonNull(share(one, 250))
+                .differsFrom(requireNonNull(share(other, 250)), threshold);
+
+    assertThat(differ.test(49, 51)).isFalse();
+    assertThat(differ.test(19, 20)).isFalse();
+    assertThat(differ.test(49, 71)).isTrue();
+    assertThat(differ.test(0, 1)).isTrue();
+  }
+
+  @Test
+  void a_line_keeps_its_level_until_it_has_changed_by_half_a_step() {
+    assertThat(line(49, 51, 49, 58, 59, 51)).hasToString("[40, 40, 40, 40, 60, 60]");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.figures.fields;
 
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
-import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -17,11 +16,13 @@ import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,9 +99,9 @@ class ChangesTest {
               "flag",
               "Flag",
               "",
-              List.of(
-                  new Division.Group("yes", figure(now), "flag"),
-                  new Division.Group("no", figure(1000 - now), "NOT flag")));
+              List.of(new Division.Group("yes", "flag"), new Division.Group("no", "NOT flag")),
+              new Threshold(minGroup)
+                  .breakdown(Map.of("yes", Headcount.of(now), "no", Headcount.of(1000 - now))));
       var flags =
           "SELECT DATE '%s' AS day, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
       var both =

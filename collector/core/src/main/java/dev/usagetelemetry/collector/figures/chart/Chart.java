@@ -35,6 +35,8 @@ public record Chart(
   /** The id of the chart of all features. No field has a colon. */
   public static final String FEATURES = "uses:all";
 
+  private static final String AT_MOST = "percent at most";
+
   /** Begins the id of a tally of uses. Any other has its key, as a tally by version does. */
   public static final String OF_USES = "uses-of:";
 
@@ -49,13 +51,19 @@ public record Chart(
    */
   public static Chart ofShares(
       String id, String title, String words, List<String> columns, List<Share> shares) {
+    return of(id, title, words, Kind.SHARES, columns, shares);
+  }
+
+  /** Returns a chart of either kind of bars, with ranges as in {@link #ofShares}. */
+  public static Chart of(
+      String id, String title, String words, Kind kind, List<String> columns, List<Share> shares) {
     var hasRange = shares.stream().anyMatch(share -> share.percentAtMost() != null);
     return new Chart(
         id,
         title,
         words,
-        Kind.SHARES,
-        hasRange ? Stream.concat(columns.stream(), Stream.of("percent at most")).toList() : columns,
+        kind,
+        hasRange ? Stream.concat(columns.stream(), Stream.of(AT_MOST)).toList() : columns,
         shares.stream()
             .map(share -> hasRange ? share.row().with(share.percentAtMost()) : share.row())
             .toList());
@@ -74,9 +82,15 @@ public record Chart(
         id, title, words, kind, columns, rows, installations, isSame ? List.of() : ofRows);
   }
 
-  /** The same with percentages that add up to 100, if its bars have each node once. */
+  /**
+   * The same with percentages that add up to 100, if its bars have each node once and a single
+   * number.
+   */
   public Chart addingUp(Threshold threshold) {
-    if (kind != Kind.BARS || id.equals("components")) {
+    if (kind != Kind.BARS
+        || id.equals("components")
+        || columns.contains(AT_MOST)
+        || rows.stream().anyMatch(row -> row.figure(1) == null)) {
       return this;
     }
     var percents =
@@ -86,11 +100,6 @@ public record Chart(
             .mapToObj(at -> rows.get(at).withPercent(percents.get(at)))
             .toList();
     return new Chart(id, title, words, kind, columns, bars, installations, labels);
-  }
-
-  /** For a product whose installations cannot be counted. */
-  public Chart withoutInstallations() {
-    return withInstallations(List.of());
   }
 
   /** Whether each row has a value of the chart's field, and its nodes. */

@@ -1,8 +1,10 @@
 package dev.usagetelemetry.collector.figures.chart;
 
 import dev.usagetelemetry.collector.population.ActiveInstallations;
+import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +44,14 @@ public final class Words {
     return share.percent()
         + (share.percentAtMost() == null ? "" : " to " + share.percentAtMost())
         + "%";
+  }
+
+  /** Explains why some numbers of a chart are not exact; empty if all are. */
+  public static String precision(Breakdown nodes, Threshold threshold) {
+    return nodes.isExact()
+        ? ""
+        : "Some numbers are approximate, since exact ones would reveal a group of %s installations"
+            .formatted(threshold.fewerThan());
   }
 
   /** Whom the charts of the active installations count. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param weeks the last seven days first, then up to seven weeks before them
  * @param periods the last 7, 30 and 90 days, or as many of them as are stored
  * @param lastUse null if no stored message shows a use
+ * @param uncounted the only users of the last seven days, if none of them is active; for the page
  */
 public record DeprecatedFeature(
     String feature,
@@ -34,7 +36,8 @@ public record DeprecatedFeature(
     String among,
     List<Week> weeks,
     List<Window> periods,
-    @Nullable LastUse lastUse) {
+    @Nullable LastUse lastUse,
+    @JsonIgnore @Nullable Uncounted uncounted) {
 
   /** The last seven days, or all if there are fewer. */
   public Week lately() {

@@ -4,18 +4,18 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Bound
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Reach;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
-import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.figures.use.Feature;
 import dev.usagetelemetry.collector.figures.use.FeatureShares;
-import dev.usagetelemetry.collector.figures.use.FeatureUsers;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.FeatureUsers;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -75,11 +75,11 @@ public final class DeprecatedFeatures {
 
   /** The earlier ones are whole, since a part of a week has fewer users of a rare feature. */
   private static List<DaySpan> weeks(Messages days) {
-    var weeks = new ArrayList<>(List.of(days.lately(InstallationCounts.WEEK)));
+    var weeks = new ArrayList<>(List.of(days.lately(Messages.ACTIVE_DAYS)));
     while (weeks.size()
         < Math.min(
-            WEEKS, new DaySpan(days.span().from(), days.end()).days() / InstallationCounts.WEEK)) {
-      weeks.add(DaySpan.until(days.end().minusWeeks(weeks.size()), InstallationCounts.WEEK));
+            WEEKS, new DaySpan(days.span().from(), days.end()).days() / Messages.ACTIVE_DAYS)) {
+      weeks.add(DaySpan.until(days.end().minusWeeks(weeks.size()), Messages.ACTIVE_DAYS));
     }
     return weeks;
   }
@@ -95,7 +95,8 @@ public final class DeprecatedFeatures {
         among.word(),
         weeks(days).stream().map(week -> use(at, week)).toList(),
         Stream.of(Reach.values()).map(reach -> window(at, reach)).toList(),
-        history.lastUse(at));
+        history.lastUse(at),
+        shares.uncounted(at).orElse(null));
   }
 
   private Window window(int at, Reach reach) {
@@ -106,7 +107,9 @@ public final class DeprecatedFeatures {
         reach,
         use(at, span),
         users.isLowerBound(at, span) ? Bound.LOWER : Bound.EXACT,
-        survey == null ? null : threshold.roundedPartOf(survey.yes(), users.shortLived(at, span)),
+        survey == null
+            ? null
+            : threshold.roundedPartOf(survey.yes(), Headcount.of(users.shortLived(at, span))),
         countsUses && survey != null
             ? history.timeCounted(at, days.span().last(reach.days()))
             : null);
@@ -115,7 +118,7 @@ public final class DeprecatedFeatures {
   private Week use(int at, DaySpan span) {
     var counted = users.of(at, span);
     var survey = shares.of(at, span);
-    var others = threshold.rounded(counted.silent());
+    var others = threshold.rounded(shares.silent(at, span));
     if (survey == null) {
       // Beside a total that a reader knows, the others would tell of the few who report.
       return new Week(
@@ -126,7 +129,7 @@ public final class DeprecatedFeatures {
           null,
           null,
           null,
-          counted.isReported() ? null : threshold.count(counted.silent()),
+          counted.isReported() ? null : threshold.count(shares.silent(at, span)),
           null);
     }
     var share = survey.yes();

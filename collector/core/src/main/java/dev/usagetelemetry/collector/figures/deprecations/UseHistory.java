@@ -3,7 +3,6 @@ package dev.usagetelemetry.collector.figures.deprecations;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.LastUse;
-import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Days;
@@ -94,7 +93,7 @@ final class UseHistory {
     var end = days.end();
     var week =
         DaySpan.until(
-            end.minusWeeks(ChronoUnit.WEEKS.between(last.day(), end)), InstallationCounts.WEEK);
+            end.minusWeeks(ChronoUnit.WEEKS.between(last.day(), end)), Messages.ACTIVE_DAYS);
     return new LastUse(week.from(), week.to());
   }
 

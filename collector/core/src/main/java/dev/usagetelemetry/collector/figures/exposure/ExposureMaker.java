@@ -11,6 +11,7 @@ import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Statement;
+import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
@@ -190,19 +191,27 @@ public final class ExposureMaker {
         .values();
   }
 
-  /** None if nobody is affected: that may be only because no version is known. */
-  public Optional<Headline> headline() {
-    return Optional.of(survey.yes())
-        .filter(Proportion::isSomebody)
-        .map(
-            share ->
-                Headline.of(
-                    Exposure.HEADLINE, share, among, "run a version with a known vulnerability"));
+  /** Returns who had an affected version that no active installation runs. */
+  public Optional<Uncounted> onlyOutside(Stacks active) {
+    return stacks.onlyOutside(active, stack -> isAffected(stack) == Ternary.YES);
   }
 
-  public List<Statement> statements() {
+  /** None if nobody is affected: that may be only because no version is known. */
+  public Optional<Headline> headline(Optional<Uncounted> uncounted) {
+    var words =
+        "run a version with a known vulnerability"
+            + uncounted
+                .map(others -> ". Outside this total, %s had one".formatted(others))
+                .orElse("");
+    return Optional.of(survey.yes())
+        .filter(share -> share.isSomebody() || (uncounted.isPresent() && !share.isUnknown()))
+        .map(share -> Headline.of(Exposure.HEADLINE, share, among, words));
+  }
+
+  public List<Statement> statements(Optional<Uncounted> uncounted) {
     return List.of(
-        new Statement(Statement.Kind.EXPOSED, survey, among.word(), "with a known vulnerability"),
+        new Statement(
+            Statement.Kind.EXPOSED, survey, among.word(), "with a known vulnerability", uncounted),
         new Statement(
             Statement.Kind.NOT_CHECKED,
             survey,

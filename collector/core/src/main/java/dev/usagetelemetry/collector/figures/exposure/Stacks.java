@@ -3,12 +3,14 @@ package dev.usagetelemetry.collector.figures.exposure;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
+import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
@@ -27,6 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,15 +49,15 @@ public final class Stacks {
   /** A mix is the set of the stacks of an installation. */
   private static final String SQL =
       """
-      SELECT mix, _counted, short_day, version, parts, versions, sum(nodes), sum(weight), sum(max_weight)
+      SELECT mix, short_day, version, parts, versions, sum(nodes), sum(weight), sum(max_weight)
       FROM (
         SELECT *, (sum(hash(version, parts, versions)) OVER (PARTITION BY _installation))::VARCHAR AS mix
         FROM (
-          SELECT _installation, _counted, CASE WHEN _short_lived THEN day END, version, %s,
+          SELECT _installation, CASE WHEN _short_lived THEN day END, version, %s,
             count(*), max(_weight), max(_max_weight)
-          FROM %s GROUP BY 1, 2, 3, 4, 5, 6
-        ) AS running(_installation, _counted, short_day, version, parts, versions, nodes, weight, max_weight))
-      GROUP BY ALL ORDER BY 4, 5, 6, 1, 2, 3
+          FROM %s GROUP BY 1, 2, 3, 4, 5
+        ) AS running(_installation, short_day, version, parts, versions, nodes, weight, max_weight))
+      GROUP BY ALL ORDER BY 3, 4, 5, 1, 2
       """;
 
   /**
@@ -68,7 +73,7 @@ public final class Stacks {
    *
    * @param shortLivedOn null for lasting ones
    */
-  private record Mix(String id, boolean isCounted, @Nullable LocalDate shortLivedOn) {}
+  private record Mix(String id, @Nullable LocalDate shortLivedOn) {}
 
   private record Running(
       Mix mix, @Nullable String version, Components components, ActiveInstallations.Size size) {}
@@ -84,11 +89,12 @@ public final class Stacks {
   /** The stacks in each bar of the chart of versions, and what the bar shows in each unit. */
   private final Map<BitSet, Map<Among, Figure>> bars = new HashMap<>();
 
-  public Stacks(Reporters reporters, Products products) throws SQLException {
+  /** Reads the stacks of the active nodes, or of the short-lived nodes that are not counted. */
+  public Stacks(Reporters reporters, Products products, Relation nodes) throws SQLException {
     this.product = reporters.product().id();
     this.threshold = reporters.threshold();
     this.completeness = reporters.completeness();
-    var nodes = reporters.active().withAllShortLived();
+
     var columns = Components.columns(reporters.product(), nodes, reporters.lastGap());
 
     var places = new HashMap<Stack, Integer>();
@@ -160,14 +166,14 @@ public final class Stacks {
     var before = Headcount.NONE;
     for (var stacks : groups) {
       worse.or(stacks);
-      var soFar = count(among, worse, true);
+      var soFar = count(among, worse, any -> true);
       var count = soFar.count() - before.count();
       var members =
           among == Among.INSTALLATIONS
               ? soFar.minus(before)
               : new Headcount(
                   count,
-                  Math.min((double) count, count(among, stacks, true).installations()),
+                  Math.min((double) count, count(among, stacks, any -> true).installations()),
                   soFar.minus(before).shares());
       counted.add(new Group(members, barsIn(stacks, among)));
       before = soFar;
@@ -177,14 +183,29 @@ public final class Stacks {
 
   /** Those that have any of some stacks. */
   public Group group(Among among, BitSet stacks) {
-    return new Group(count(among, stacks, true), barsIn(stacks, among));
+    return new Group(count(among, stacks, any -> true), barsIn(stacks, among));
   }
 
   /** The short-lived ones that have any of some stacks, and none of some worse ones. */
   Headcount shortLived(Among among, BitSet stacks, BitSet worse) {
     var both = (BitSet) worse.clone();
     both.or(stacks);
-    return count(among, both, false).minus(count(among, worse, false));
+    return count(among, both, Objects::nonNull).minus(count(among, worse, Objects::nonNull));
+  }
+
+  /**
+   * Counts the short-lived installations that had a risk in a stack which no active installation
+   * runs, on the day on which most did. These stacks must be those of the uncounted nodes.
+   */
+  public Optional<Uncounted> onlyOutside(Stacks active, Predicate<Stack> hasRisk) {
+    var known = Set.copyOf(active.all);
+    var stacks = where(hasRisk.and(stack -> !known.contains(stack)));
+    return mixes.keySet().stream()
+        .flatMap(mix -> Stream.ofNullable(mix.shortLivedOn()))
+        .distinct()
+        .map(day -> count(Among.INSTALLATIONS, stacks, day::equals))
+        .max(Comparator.comparingLong(Headcount::count))
+        .flatMap(group -> Uncounted.of(group, threshold));
   }
 
   private List<Figure> barsIn(BitSet stacks, Among among) {
@@ -194,60 +215,35 @@ public final class Stacks {
         .toList();
   }
 
-  /** Short-lived ones count with the day on which most of them had one of the stacks. */
-  private Headcount count(Among among, BitSet stacks, boolean withLasting) {
-    var lasting = new Sums();
-    var counted = new Sums();
-    var byDay = new TreeMap<LocalDate, Sums>();
-    mixes.forEach(
-        (mix, members) -> {
-          var day = mix.shortLivedOn();
-          if (mix.isCounted() && (day != null || withLasting)) {
-            (day == null ? lasting : counted).add(members, stacks);
-          }
-          if (day != null) {
-            byDay.computeIfAbsent(day, none -> new Sums()).add(members, stacks);
-          }
-        });
-    var most =
-        Stream.concat(Stream.of(counted), byDay.values().stream())
-            .max(
-                Comparator.comparingDouble(
-                        (Sums each) -> among == Among.NODES ? (double) each.nodes : each.atMost)
-                    .thenComparingLong(each -> each.nodes))
-            .orElseThrow();
-    var nodes = lasting.nodes + most.nodes;
-    var atLeast = lasting.atLeast + most.atLeast;
-    // One worker of a cluster is not nobody.
-    return among == Among.NODES
-        ? new Headcount(nodes, atLeast, lasting.shares + most.shares)
-        : new Headcount(
-            Math.max(Long.signum(nodes), Math.round(lasting.atMost + most.atMost)),
-            atLeast,
-            atLeast);
-  }
-
-  /** The nodes with some stacks, and their installations. */
-  private static final class Sums {
-    private long nodes;
-    private double atLeast;
-    private double atMost;
-    private double shares;
-
-    /** Each member of a mix repeats the mix's installations. */
-    void add(List<Member> mix, BitSet stacks) {
+  /**
+   * Counts the nodes or installations with any of some stacks.
+   *
+   * @param days accepts the day of a short-lived installation, or null for a lasting one
+   */
+  private Headcount count(Among among, BitSet stacks, Predicate<@Nullable LocalDate> days) {
+    var nodes = 0L;
+    var atLeast = 0.0;
+    var atMost = 0.0;
+    var shares = 0.0;
+    for (var mix : mixes.entrySet()) {
       var with = 0L;
-      var all = 0L;
-      for (var member : mix) {
+      var inMix = 0L;
+      for (var member : mix.getValue()) {
         with += stacks.get(member.stack()) ? member.size().nodes() : 0;
-        all += member.size().nodes();
+        inMix += member.size().nodes();
       }
-      if (with > 0) {
+      if (with > 0 && days.test(mix.getKey().shortLivedOn())) {
+        // Each member of a mix repeats the mix's installations.
+        var size = mix.getValue().get(0).size();
         nodes += with;
-        atLeast += mix.get(0).size().atLeast();
-        atMost += mix.get(0).size().atMost();
-        shares += with == all ? mix.get(0).size().atLeast() : 0;
+        atLeast += size.atLeast();
+        atMost += size.atMost();
+        shares += with == inMix ? size.atLeast() : 0;
       }
     }
+    // One worker of a cluster is not nobody.
+    return among == Among.NODES
+        ? new Headcount(nodes, atLeast, shares)
+        : new Headcount(Math.max(Long.signum(nodes), Math.round(atMost)), atLeast, atLeast);
   }
 }

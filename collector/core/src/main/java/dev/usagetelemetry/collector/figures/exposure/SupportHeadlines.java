@@ -78,11 +78,12 @@ public final class SupportHeadlines {
   }
 
   /** The support of all parts together. */
-  public List<Statement> statements() {
+  public List<Statement> statements(Stacks uncounted) {
+    var others = uncounted.onlyOutside(stacks, stack -> whole(stack) == Support.ENDED);
     var now = wholeSurvey(among, day);
     var soon = wholeSurvey(among, day.plusDays(SOON));
     return List.of(
-        new Statement(Kind.UNSUPPORTED, now, among.word(), "out of support"),
+        new Statement(Kind.UNSUPPORTED, now, among.word(), "out of support", others),
         new Statement(
             Kind.LOSING_SUPPORT,
             soon,

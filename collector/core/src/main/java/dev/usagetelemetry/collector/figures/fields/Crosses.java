@@ -52,7 +52,8 @@ public final class Crosses {
    */
   public Crosses(PublicationPolicy policy, List<Division> divisions, Relation nodes) {
     this.policy = policy;
-    this.divisions = divisions.stream().filter(Division::hasEachNodeOnce).toList();
+    this.divisions =
+        divisions.stream().filter(Division::hasEachNodeOnce).map(Division::withRestMerged).toList();
     this.nodes = nodes;
   }
 

@@ -10,14 +10,12 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Overlaps;
 import dev.usagetelemetry.collector.suppression.SubtractionGuard;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class DayCharts {
 
   private final DayFields fields;
-  private final ActiveInstallations active;
   private final Threshold threshold;
-  private final Overlaps overlaps;
   private final List<Division> shown = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
+  private final List<@Nullable Figure> installationsByVersion;
 
   /**
    * Makes the charts.
@@ -44,24 +41,16 @@ public final class DayCharts {
       Threshold threshold)
       throws SQLException {
     this.fields = fields;
-    this.active = active;
     this.threshold = threshold;
     var all = Stream.concat(Stream.of(versions), fields.divisions().stream()).toList();
-    this.overlaps = Overlaps.of(active.nodes(), all);
-    var total = threshold.total(versions.groups().stream().map(Division.Group::nodes).toList());
-    var guard = new SubtractionGuard(all, overlaps, threshold);
-    var hidden = guard.withdrawn();
-    var nodesOnly = guard.withoutInstallations(hidden);
-    shown.add(versions);
-    for (var at = 1; at < all.size(); at++) {
-      var division = all.get(at);
-      if (!hidden.get(at)) {
-        shown.add(division);
-        var isKnown = division.hasEachNodeOnce() && !nodesOnly.get(at);
-        charts.add(
-            chart(division, total, totals)
-                .withInstallations(isKnown ? installations(at, division) : List.of()));
-      }
+    var guarded = SubtractionGuard.of(active.nodes(), all, threshold);
+    var isRange = Estimate.of(active.all().atLeast(), active.all().atMost()).isRange();
+    this.installationsByVersion = isRange ? List.of() : guarded.get(0).installations();
+    guarded.forEach(each -> shown.add(each.division()));
+    for (var each : guarded.subList(1, guarded.size())) {
+      charts.add(
+          chart(each.division(), totals)
+              .withInstallations(isRange ? List.of() : each.installations()));
     }
   }
 
@@ -97,33 +86,24 @@ public final class DayCharts {
    * The installations that have a node in each group of versions; empty if only a range is known.
    */
   public List<@Nullable Figure> installationsByVersion() {
-    return installations(0, shown.get(0));
+    return installationsByVersion;
   }
 
-  private List<@Nullable Figure> installations(int at, Division division) {
-    if (Estimate.of(active.all().atLeast(), active.all().atMost()).isRange()) {
-      return List.of();
-    }
-    var counts =
-        IntStream.range(0, division.groups().size())
-            .mapToObj(group -> overlaps.installations(at, group))
-            .toList();
-    return threshold.installationsOfGroups(counts, overlaps.installations());
-  }
-
-  private Chart chart(Division division, Figure total, Totals totals) {
-    var rows = new ArrayList<Row>();
+  private Chart chart(Division division, Totals totals) {
+    var rows = new ArrayList<Chart.Share>();
     for (var group : division.groups()) {
-      rows.add(Row.named(group.value()).with(group.nodes()).with(group.nodes().percentOf(total)));
+      var share = division.nodes().share(group.value());
+      var row = Row.named(group.value()).with(share.count()).with(share.percent());
+      rows.add(new Chart.Share(row, share.percentAtMost()));
     }
-    var words = Words.sentences(division.about(), reading(division), totals.words(division.id()));
-    return new Chart(
-            division.id(),
-            division.title(),
-            words,
-            Kind.BARS,
-            List.of("value", "nodes", "percent"),
-            rows)
+    var words =
+        Words.sentences(
+            division.about(),
+            reading(division),
+            totals.words(division.id()),
+            Words.precision(division.nodes(), threshold));
+    var columns = List.of("value", "nodes", "percent");
+    return Chart.of(division.id(), division.title(), words, Kind.BARS, columns, rows)
         .withLabels(division.groups().stream().map(Division.Group::label).toList());
   }
 

@@ -207,36 +207,19 @@ public final class FieldTrends {
     return days;
   }
 
-  /**
-   * Lines that have each node once. Small groups join "other" where rounding would not hide them.
-   */
+  /** Returns a line for each group, of nodes that are each in one group. */
   private Map<String, Map<LocalDate, Trend.Day>> merged(
       Map<LocalDate, Map<String, Headcount>> byDay) {
     var lines = new HashMap<String, Map<LocalDate, Trend.Day>>();
-    byDay.forEach(
-        (day, groups) -> {
-          var named =
-              threshold.roundingHides(groups.values())
-                  ? groups.keySet()
-                  : threshold.breakdown(groups).labels();
-          var cells = new HashMap<String, Headcount>();
-          groups.forEach(
-              (name, nodes) ->
-                  cells.merge(
-                      named.contains(name) ? name : Grouping.OTHER, nodes, Headcount::plus));
-          cells.values().removeIf(nodes -> nodes.count() == 0);
-          cells.forEach(
-              (name, nodes) -> {
-                var others =
-                    cells.entrySet().stream()
-                        .filter(each -> !each.getKey().equals(name))
-                        .map(Map.Entry::getValue)
-                        .toList();
-                lines
-                    .computeIfAbsent(name, none -> new HashMap<>())
-                    .put(day, new Trend.Day(nodes, Headcount.sum(others)));
-              });
-        });
+    threshold
+        .breakdowns(new TreeMap<>(byDay))
+        .forEach(
+            (day, groups) ->
+                groups
+                    .points()
+                    .forEach(
+                        (name, point) ->
+                            lines.computeIfAbsent(name, none -> new HashMap<>()).put(day, point)));
     return lines;
   }
 
@@ -262,7 +245,7 @@ public final class FieldTrends {
             what + ", short-lived ones included",
             threshold.hidesNothing()
                 ? ""
-                : "Rounded to %s; %s installations leave a gap"
+                : "The numbers are rounded to %s, and a line stays level through small changes. A day with %s installations is a gap"
                     .formatted(threshold.multiple(), threshold.fewerThan()));
     var dates = days.span().dates();
     for (var from = 0; from < names.size(); from += MOST_LINES) {

@@ -26,7 +26,7 @@ public final class InstallationCharts {
     ALL("An installation is a cluster, or a server alone.", "installations"),
     TESTS(
         ALL.words
-            + " The second line adds the short-lived ones of the busiest day, which were seen on one day only and never up for a day.",
+            + " The second line adds the short-lived ones of the busiest day, which were seen on one day only and never up for a day: new installations, tests, or servers that are replaced daily.",
         "installations",
         "with tests"),
     OPEN_END(
@@ -53,12 +53,14 @@ public final class InstallationCharts {
   private final InstallationCounts counts;
   private final Installations installations;
   private final Population counted;
+  private final Population inLine;
   private final Threshold threshold;
 
   public InstallationCharts(InstallationCounts counts, Threshold threshold) {
     this.counts = counts;
     this.installations = counts.estimates();
     this.counted = counts.counted();
+    this.inLine = counts.inLine();
     this.threshold = threshold;
   }
 
@@ -91,20 +93,31 @@ public final class InstallationCharts {
           withFigures(Row.named(span.from().toString().substring(0, characters)), span, known));
     }
     var isEstimated = known != Known.RANGE && counts.nodes() == Counted.STARTS;
-    var isMerged = known == Known.ALL && counted == Population.IN_USE && !threshold.hidesNothing();
     var words =
         Words.sentences(
             known.words,
-            isMerged
-                ? "Short-lived ones count only on days with " + threshold.fewerThan() + " of them"
-                : "",
+            known == Known.ALL ? shortLived(spans) : "",
             isEstimated ? "Estimated from starts and uptimes" : "");
     return new Chart(id, title, words, Kind.LINE, header, rows);
   }
 
+  /**
+   * Explains how the daily line treats short-lived installations, unless it simply follows the
+   * headline.
+   */
+  private String shortLived(List<DaySpan> days) {
+    if (inLine != counted) {
+      return "This line includes new and short-lived installations on every day, since they are often too few to be set apart";
+    }
+    return days.stream().allMatch(counts::maySetApart)
+        ? ""
+        : "A day is left out if its number would reveal a group of %s short-lived or lasting installations"
+            .formatted(threshold.fewerThan());
+  }
+
   private Row withFigures(Row row, DaySpan span, Known known) {
     return switch (known) {
-      case ALL -> row.with(threshold.nonZeroCount(counts.shown(span, threshold)));
+      case ALL -> row.with(threshold.nonZeroCount(counts.on(span, inLine)));
       case OPEN_END -> {
         var inUse = installations.in(span, counted);
         yield row.with(threshold.count(inUse.atLeast()))
@@ -121,7 +134,8 @@ public final class InstallationCharts {
       case TESTS -> {
         var all = installations.in(span, Population.EVERYBODY).atLeast();
         var inUse = installations.in(span, Population.IN_USE).atLeast();
-        yield row.with(threshold.count(inUse)).with(threshold.superset(all, inUse));
+        yield row.with(threshold.count(inUse))
+            .with(threshold.maySetApart(0, all - inUse) ? threshold.count(all) : null);
       }
     };
   }

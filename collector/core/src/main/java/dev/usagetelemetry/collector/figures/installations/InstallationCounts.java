@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 public final class InstallationCounts {
 
   static final int MONTH = 30;
-  public static final int WEEK = 7;
+
+  private static final double MAX_SHARE_OF_GAPS = 0.1;
+
+  private final Threshold threshold;
 
   private final Population counted;
 
@@ -26,7 +29,9 @@ public final class InstallationCounts {
   private final List<DaySpan> months;
   private final Installations installations;
 
-  InstallationCounts(Messages messages, Population counted) throws SQLException {
+  InstallationCounts(Messages messages, Population counted, Threshold threshold)
+      throws SQLException {
+    this.threshold = threshold;
     this.data = messages.span();
     this.weeks = whole(day -> day.with(TemporalAdjusters.next(DayOfWeek.MONDAY)));
     this.months = whole(day -> day.with(TemporalAdjusters.firstDayOfNextMonth()));
@@ -44,11 +49,33 @@ public final class InstallationCounts {
         .toList();
   }
 
-  /** The lower end for a span. Short-lived ones are left out only if they are no small group. */
-  long shown(DaySpan span, Threshold threshold) {
-    return threshold.partOrAll(
-        installations.in(span, counted).atLeast(),
-        installations.in(span, Population.EVERYBODY).atLeast());
+  /**
+   * Returns whom the line of installations counts, which is the same on all its days. A reader
+   * could subtract it from the nodes, so a day on which only a few are short-lived, or only a few
+   * are not, cannot leave the short-lived ones out. If such days are rare, they are gaps.
+   * Otherwise, the whole line includes the short-lived installations.
+   */
+  Population inLine() {
+    var days = data.eachDay();
+    var gaps = days.stream().filter(day -> !maySetApart(day)).count();
+    return gaps > MAX_SHARE_OF_GAPS * days.size() ? Population.EVERYBODY : counted;
+  }
+
+  /**
+   * Returns whether a reader may know the installations of a span both with and without the
+   * short-lived ones.
+   */
+  boolean maySetApart(DaySpan span) {
+    var all = installations.in(span, Population.EVERYBODY).atLeast();
+    return threshold.count(all) == null
+        || threshold.maySetApart(installations.in(span, counted).atLeast(), all);
+  }
+
+  /** Returns the lower end of a day in a line that counts {@code inLine}, or 0 for a gap. */
+  long on(DaySpan day, Population inLine) {
+    return inLine == Population.EVERYBODY || maySetApart(day)
+        ? installations.in(day, inLine).atLeast()
+        : 0;
   }
 
   public Installations estimates() {

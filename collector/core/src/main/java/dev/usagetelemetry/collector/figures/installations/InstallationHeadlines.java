@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.figures.installations;
 
 import static dev.usagetelemetry.collector.figures.installations.InstallationCounts.MONTH;
-import static dev.usagetelemetry.collector.figures.installations.InstallationCounts.WEEK;
 
 import dev.usagetelemetry.collector.estimate.Estimate;
 import dev.usagetelemetry.collector.estimate.Installations;
@@ -40,10 +39,11 @@ public final class InstallationHeadlines {
   /** The installations and the short-lived ones add up to the total of every other figure. */
   public List<Headline> headlines() {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());
-    var lasting = lasting(all);
+    var lasting = installations.lasting(active);
     var isApart =
         counted == Population.IN_USE
-            && threshold.partOrAll(lasting.atMost(), all.atMost()) < all.atMost();
+            && lasting.atMost() < all.atMost()
+            && threshold.maySetApart(lasting.atMost(), all.atMost());
     var shown = isApart ? lasting : all;
     var hasShortLived = lasting.atMost() < all.atMost();
     var hasStarts = active.shortLived().atMost() > 0 && !installations.areNamed();
@@ -55,7 +55,7 @@ public final class InstallationHeadlines {
                 : active.week().words())
             + (installations.areNamed() ? "" : ", estimated from starts and uptimes")
             + (counted == Population.IN_USE && !isApart && hasShortLived
-                ? ", short-lived ones included"
+                ? ", new and short-lived ones included"
                 : "");
     if (threshold.count(all.atLeast()) == null && !threshold.hidesNothing()) {
       return List.of(new Headline("installations", null, null, threshold.limit(), "", words));
@@ -72,8 +72,9 @@ public final class InstallationHeadlines {
               "tests",
               tests,
               "",
-              (tests.isOne() ? "more was" : "more were")
-                  + " short-lived: tests, or servers that are replaced daily"
+              (tests.isOne()
+                      ? "more was short-lived, seen on one day only: a new installation, a test, or a server that is replaced daily"
+                      : "more were short-lived, seen on one day only: new installations, tests, or servers that are replaced daily")
                   + (installations.areNamed() ? "" : ", counted by their starts")));
     }
     return headlines;
@@ -87,36 +88,20 @@ public final class InstallationHeadlines {
     return areShortLivedApart ? "or more " : "or fewer at a time ";
   }
 
-  /**
-   * Without ids, a server that has just restarted looks short-lived. The days' estimates know how
-   * many do.
-   */
-  private Estimate lasting(Estimate all) {
-    var atLeast = active.all().atLeast() - active.shortLived().atLeast();
-    var atMost = active.all().atMost() - active.shortLived().atMost();
-    if (!installations.areNamed()) {
-      for (var day : active.week().and(data).map(DaySpan::eachDay).orElse(List.of())) {
-        var estimate = installations.in(day, Population.IN_USE);
-        atLeast = Math.max(atLeast, (double) Math.min(all.atLeast(), estimate.atLeast()));
-        atMost = Math.max(atMost, (double) Math.min(all.atMost(), estimate.atMost()));
-      }
-    }
-    return Estimate.of(atLeast, atMost);
-  }
-
   /** Whether there are more or fewer than a month before, in words; nothing if it may be chance. */
   public Optional<String> change() {
-    if (data.days() < MONTH + WEEK || installations.in(data.last(1), counted).isRange()) {
+    if (data.days() < MONTH + Messages.ACTIVE_DAYS
+        || installations.in(data.last(1), counted).isRange()) {
       return Optional.empty();
     }
-    var now = onAnyDay(DaySpan.until(data.to(), WEEK));
-    var before = onAnyDay(DaySpan.until(data.to().minusDays(MONTH), WEEK));
+    var now = onAnyDay(DaySpan.until(data.to(), Messages.ACTIVE_DAYS));
+    var before = onAnyDay(DaySpan.until(data.to().minusDays(MONTH), Messages.ACTIVE_DAYS));
     // Those that came or left in this month, as far as ids tell. Without any, all may be others.
     var inMonth = installations.in(data.last(MONTH), Population.IN_USE).atLeast();
     var others = installations.areNamed() ? Math.max(1, 2 * inMonth - now - before) : now + before;
-    var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50);
-    var to = threshold.mean(now);
-    var from = threshold.mean(before);
+    var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50.0);
+    var to = threshold.count(now);
+    var from = threshold.count(before);
     if (isChance || now == 0 || before == 0 || to == null || from == null) {
       return Optional.empty();
     }
@@ -126,12 +111,20 @@ public final class InstallationHeadlines {
   }
 
   /**
-   * The median, so that a short outage is no loss of installations; 0 if a day is a gap, since the
-   * days beside it are not whole either.
+   * Returns the median of the line's days, so that a short outage is no loss of installations; 0 if
+   * a day has no messages, since the days beside it are not whole either.
    */
-  private double onAnyDay(DaySpan days) {
+  private long onAnyDay(DaySpan week) {
+    var inLine = counts.inLine();
+    var days = week.eachDay();
     var sorted =
-        days.eachDay().stream().mapToLong(day -> counts.shown(day, threshold)).sorted().toArray();
-    return sorted[0] == 0 ? 0 : (double) sorted[sorted.length / 2];
+        days.stream()
+            .mapToLong(day -> counts.on(day, inLine))
+            .filter(count -> count > 0)
+            .sorted()
+            .toArray();
+    var hasOutage =
+        days.stream().anyMatch(day -> installations.in(day, Population.EVERYBODY).atLeast() == 0);
+    return hasOutage || sorted.length == 0 ? 0 : sorted[sorted.length / 2];
   }
 }

@@ -37,7 +37,7 @@ public record Reporters(
         messages,
         new DailyNodes(product, messages),
         active,
-        new InstallationCounts(messages, counted),
+        new InstallationCounts(messages, counted, policy.threshold()),
         policy);
   }
 

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.inventory;
 
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.Components;
@@ -21,9 +22,11 @@ import dev.usagetelemetry.collector.suppression.Ternary;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public record Census(
     Product product,
     LocalDate day,
+    Figure nodes,
     List<Alike> byVersion,
     List<Alike> byJava,
     List<Alike> bySecurity,
@@ -52,6 +56,7 @@ public record Census(
    *
    * @param components with its libraries
    * @param mayBeOutdated whether these nodes may have sent later messages that cannot be read
+   * @param isHidden whether {@code nodes} only stands in for a small group, which no table may list
    */
   record Alike(
       String version,
@@ -59,13 +64,8 @@ public record Census(
       Ternary insecure,
       List<RunningVersion> components,
       boolean mayBeOutdated,
-      Figure nodes) {
-
-    private static Alike ofBar(
-        String version, String java, Ternary insecure, boolean mayBeOutdated, Figure nodes) {
-      return new Alike(version, java, insecure, List.of(), mayBeOutdated, nodes);
-    }
-  }
+      boolean isHidden,
+      Figure nodes) {}
 
   private record Combination(
       @Nullable String version,
@@ -97,39 +97,40 @@ public record Census(
       LocalDate day,
       List<Division> shown,
       Map<Inventory.Question, Survey> withComponents) {
-    // A chart does not tell which of its nodes have reported after a gap.
-    var hasGap = reporters.lastGap().isPresent();
-    var versions =
-        shown.get(0).groups().stream()
-            .map(
-                bar ->
-                    Alike.ofBar(known(bar.value()), UNKNOWN, Ternary.UNKNOWN, hasGap, bar.nodes()))
-            .toList();
-    var java = versions;
-    var security = versions;
-    for (var division : shown) {
-      var bars = division.groups().stream();
-      if (division.id().equals(JAVA)) {
-        java =
-            bars.map(
-                    bar ->
-                        Alike.ofBar(
-                            UNKNOWN, known(bar.value()), Ternary.UNKNOWN, hasGap, bar.nodes()))
-                .toList();
-      } else if (division.id().equals(INSECURE)) {
-        security =
-            bars.map(bar -> Alike.ofBar(UNKNOWN, UNKNOWN, flag(bar.value()), hasGap, bar.nodes()))
-                .toList();
-      }
-    }
+    var versions = bars(reporters, shown.get(0));
+    var byField = new HashMap<String, List<Alike>>();
+    shown.stream()
+        .filter(division -> division.id().equals(JAVA) || division.id().equals(INSECURE))
+        .forEach(division -> byField.put(division.id(), bars(reporters, division)));
     return new Census(
         reporters.product(),
         day,
+        shown.get(0).nodes().total(),
         versions,
-        java,
-        security,
+        byField.getOrDefault(JAVA, versions),
+        byField.getOrDefault(INSECURE, versions),
         withComponents,
         reporters.completeness());
+  }
+
+  private static List<Alike> bars(Reporters reporters, Division division) {
+    var bars = new ArrayList<Alike>();
+    for (var bar : division.groups()) {
+      UnaryOperator<String> value =
+          field -> division.id().equals(field) ? known(bar.value()) : UNKNOWN;
+      var nodes = division.nodes().count(bar.value());
+      bars.add(
+          new Alike(
+              value.apply("version"),
+              value.apply(JAVA),
+              flag(value.apply(INSECURE)),
+              List.of(),
+              // A chart does not tell which of its nodes have reported after a gap.
+              reporters.lastGap().isPresent(),
+              nodes == null,
+              requireNonNullElse(nodes, reporters.threshold().limit())));
+    }
+    return bars;
   }
 
   private static String known(String value) {
@@ -170,13 +171,15 @@ public record Census(
               flag(row.insecure()),
               components,
               components.contains(RunningVersion.UNREADABLE),
+              false,
               requireNonNull(policy.threshold().count(count))));
     }
     var others = policy.threshold().nonZeroCount(rest);
     if (others != null) {
-      all.add(Alike.ofBar(Grouping.OTHER, UNKNOWN, Ternary.UNKNOWN, false, others));
+      all.add(new Alike(Grouping.OTHER, UNKNOWN, Ternary.UNKNOWN, List.of(), false, false, others));
     }
-    return new Census(product, day, all, all, all, withComponents, reporters.completeness());
+    var total = policy.threshold().total(all.stream().map(Alike::nodes).toList());
+    return new Census(product, day, total, all, all, all, withComponents, reporters.completeness());
   }
 
   private static String columns(Reporters reporters, Relation nodes) throws SQLException {

@@ -4,10 +4,7 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
-import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Messages;
-import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -17,21 +14,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** One product in an organization's overview of all that it runs. */
 public final class FleetRow {
 
   private static final String COUNTS =
       "count(*), count(uptime), count(*) FILTER (uptime >= 90 * 86400)";
-
-  /** Tests never stay, and after the day on which all ids change, nobody has an earlier one. */
-  private static final String SILENT =
-      """
-      SELECT DISTINCT node FROM %3$s
-      WHERE day < DATE %1$s AND day >= greatest(DATE %1$s - 7, DATE %2$s) AND uptime >= 86400
-        AND node NOT IN (SELECT node FROM %4$s)
-      """;
 
   private record Counts(long nodes, long withUptime, long unrestarted) {}
 
@@ -42,6 +30,7 @@ public final class FleetRow {
       throws SQLException {
 
     var counts = Records.one(Counts.class, nodes, COUNTS);
+    var silent = days.silentNodes();
     var versions = versions(census, threshold);
     var insecure = answers.to(Question.INSECURE, census, census.day());
     var unsupported = answers.to(Question.UNSUPPORTED, census, days.present());
@@ -55,28 +44,11 @@ public final class FleetRow {
                 .orElse(null))
         .with(insecure.yes().count())
         .with(counts.withUptime() == 0 ? null : threshold.countOrZero(counts.unrestarted()))
-        .with(silent(census.product(), days, threshold))
+        .with(silent.isEmpty() ? null : threshold.countOrZero(silent.getAsLong()))
         .with(insecure.unknown().count())
         .with(unsupported.yes().count())
         .with(unsupported.unknown().count())
         .withDate(census.day());
-  }
-
-  private static @Nullable Figure silent(Product product, Messages days, Threshold threshold)
-      throws SQLException {
-    var last = days.span().to();
-    var all = days.stored(days.lately(8));
-    var idsFrom = DaySpan.ofIds(days.shown().to()).from();
-    if (!product.hasNodes() || !product.idsOutliveProcess() || !last.isAfter(idsFrom)) {
-      return null;
-    }
-    var sql =
-        SILENT.formatted(
-            DuckDb.quoteLiteral(last),
-            DuckDb.quoteLiteral(idsFrom),
-            all,
-            days.stored(new DaySpan(last, days.shown().to())));
-    return threshold.countOrZero(all.derive(sql).count());
   }
 
   /** Nodes by version, without those that state none. */

@@ -102,7 +102,7 @@ public final class InventoryMaker {
   }
 
   private Figure nodes(Stream<Census> some) {
-    return total(some.flatMap(census -> census.byVersion().stream()).toList());
+    return policy.threshold().total(some.map(Census::nodes).toList());
   }
 
   private Figure total(List<Alike> some) {
@@ -112,7 +112,7 @@ public final class InventoryMaker {
   private Stream<Item> items(Census census, LocalDate day) {
     var id = census.product().id();
     var places = new HashMap<Place, List<Alike>>();
-    for (var alike : census.byVersion()) {
+    for (var alike : census.byVersion().stream().filter(each -> !each.isHidden()).toList()) {
       var own = new Place(id, null, alike.version(), alike.java());
       places.computeIfAbsent(own, none -> new ArrayList<>()).add(alike);
       alike.components().stream()
@@ -151,6 +151,7 @@ public final class InventoryMaker {
     var byRelease = new TreeMap<String, List<Alike>>(NEWEST_FIRST);
     all.stream()
         .flatMap(census -> census.byJava().stream())
+        .filter(each -> !each.isHidden())
         .forEach(
             each -> byRelease.computeIfAbsent(each.java(), none -> new ArrayList<>()).add(each));
     var rows = new ArrayList<Inventory.Java>();

@@ -34,7 +34,7 @@ record Sighting(
     long nodes,
     long ofProduct) {
   /** A service that sleeps over a weekend is still one. */
-  static final int DAYS = 7;
+  static final int DAYS = Messages.ACTIVE_DAYS;
 
   static final long DAY = 86_400;
 

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.groupingBy;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.days.UseRate;
-import dev.usagetelemetry.collector.figures.installations.InstallationCounts;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.schema.SchemaField;
@@ -67,7 +66,10 @@ final class DailySums {
       for (var batch : FieldRows.grouped(messages, keys, partial, alike)) {
         var sql = SQL.formatted(FieldRows.PLACE, RoundedSum.SQL, batch);
         for (var row : Records.of(Summed.class, batch.derive(sql))) {
-          var sum = row.sum().times(factor(counts, row.day(), row.installations()));
+          var sum =
+              row.sum()
+                  .times(
+                      counts.estimates().scale(row.day(), counts.counted(), row.installations()));
           if (row.isFalseZero() || sum.isReported()) {
             lines
                 .computeIfAbsent(alike.get(row.place()), none -> new HashMap<>())
@@ -76,18 +78,6 @@ final class DailySums {
         }
       }
     }
-  }
-
-  /**
-   * Without lasting ids, a server that has just restarted is left out like a test. The estimate of
-   * installations knows how many those are, and they are taken to be like the others.
-   *
-   * @param counted the installations that the day's rows add up to
-   */
-  private static double factor(InstallationCounts counts, LocalDate day, double counted) {
-    var estimated = counts.estimates().in(DaySpan.day(day), counts.counted()).atMost();
-    // The estimate is rounded, and parts of installations do not add up exactly.
-    return counted < 1 || Math.abs(estimated - counted) < 1 + 1e-6 ? 1 : estimated / counted;
   }
 
   Optional<RoundedSum> on(LocalDate day, SchemaField field) {

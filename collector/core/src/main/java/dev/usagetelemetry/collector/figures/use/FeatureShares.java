@@ -2,18 +2,22 @@ package dev.usagetelemetry.collector.figures.use;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.FeatureUsers;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Eras;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -127,8 +131,30 @@ public final class FeatureShares {
 
   /** Of the feature at a place, in one of the spans; null if too few report it. */
   public @Nullable Survey of(int feature, DaySpan span) {
-    var completeness = reporters.completeness(span).unless(lacksValues(feature, span));
-    return users.of(feature, span).survey(reporters.threshold(), completeness);
+    var hasOtherUsers = span.equals(reporters.active().week()) && uncounted(feature).isPresent();
+    var completeness =
+        reporters.completeness(span).unless(hasOtherUsers || lacksValues(feature, span));
+    var counted = users.of(feature, span);
+    var using = Headcount.of(counted.using());
+    return reporters
+        .threshold()
+        .survey(
+            using,
+            Headcount.of(counted.reporting()).minus(using),
+            silent(feature, span),
+            completeness);
+  }
+
+  /** Returns those whose messages lack the field of a feature. */
+  public Headcount silent(int feature, DaySpan span) {
+    var counted = users.of(feature, span);
+    return Headcount.of(counted.all()).minus(Headcount.of(counted.reporting()));
+  }
+
+  /** Returns the short-lived users of the last 7 days if no active installation is a user. */
+  public Optional<Uncounted> uncounted(int feature) {
+    return Uncounted.of(Headcount.of(users.uncounted(feature)), reporters.threshold())
+        .filter(any -> users.of(feature, reporters.active().week()).using().count() == 0);
   }
 
   /** A node may lack a field by its role, so another node of its installation can tell instead. */

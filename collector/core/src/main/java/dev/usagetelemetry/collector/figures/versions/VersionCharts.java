@@ -3,8 +3,10 @@ package dev.usagetelemetry.collector.figures.versions;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -22,9 +24,11 @@ public final class VersionCharts {
 
   private final List<Release> releases;
   private final LocalDate day;
+  private final Threshold threshold;
 
   /** Charts up to the last day that is over. */
-  public VersionCharts(VersionCounts versions, LocalDate day) {
+  public VersionCharts(VersionCounts versions, LocalDate day, Threshold threshold) {
+    this.threshold = threshold;
     this.versions = versions;
     this.releases = versions.releases();
     this.day = day;
@@ -42,10 +46,10 @@ public final class VersionCharts {
 
   /** The versions of the active installations. */
   public Chart now() {
-    return new Chart(
+    return Chart.of(
         "version",
         "Versions",
-        "The newest first.",
+        Words.sentences("The newest first", Words.precision(versions.now(), threshold)),
         Kind.BARS,
         List.of("value", "nodes", "percent", "released", "support ends"),
         versions.division().groups().stream()
@@ -53,12 +57,20 @@ public final class VersionCharts {
             .toList());
   }
 
-  private Row row(Release release) {
-    return Row.named(release.version())
-        .with(versions.now().count(release.version()))
-        .with(versions.now().percent(release.version()))
-        .withDate(release.date())
-        .withDate(release.supportEnds());
+  private Chart.Share row(Release release) {
+    var share = versions.now().share(release.version());
+    var row = Row.named(release.version()).with(share.count()).with(share.percent());
+    return new Chart.Share(
+        row.withDate(release.date()).withDate(release.supportEnds()), share.percentAtMost());
+  }
+
+  /** Explains the numbers of the charts over time; empty if all are exact. */
+  private String precision() {
+    var days = versions.days().stream().map(versions::on);
+    return days.filter(nodes -> !nodes.isExact())
+        .findAny()
+        .map(nodes -> Words.precision(nodes, threshold))
+        .orElse("");
   }
 
   /** How many percent of the nodes ran a release, by the days since it came out. */
@@ -69,16 +81,22 @@ public final class VersionCharts {
       for (var release : dated) {
         row = row.with(percent(release, passed));
       }
-      if (row.hasFigure()) {
+      // A day without a figure stays between the others, so that the axis has no jump.
+      if (row.hasFigure() || !rows.isEmpty()) {
         rows.add(row);
       }
+    }
+    while (!rows.isEmpty() && !rows.get(rows.size() - 1).hasFigure()) {
+      rows.remove(rows.size() - 1);
     }
     var header = new ArrayList<>(List.of("days since release"));
     dated.forEach(release -> header.add(release.version()));
     return new Chart(
         "versions.spread",
         "How fast releases spread",
-        "Percent of all nodes, short-lived ones included, that ran a version, by the days since its release.",
+        Words.sentences(
+            "Percent of all nodes, short-lived ones included, that ran a version, by the days since its release",
+            precision()),
         Kind.CURVE,
         header,
         rows);
@@ -86,12 +104,16 @@ public final class VersionCharts {
 
   private @Nullable Figure percent(Release release, int passed) {
     var date = release.date();
-    return date == null || date.plusDays(passed).isAfter(day)
-        ? null
-        : versions.on(date.plusDays(passed)).percent(release.version());
+    if (date == null || date.plusDays(passed).isAfter(day)) {
+      return null;
+    }
+    var nodes = versions.on(date.plusDays(passed));
+    var count = nodes.count(release.version());
+    return count == null ? null : count.percentOf(nodes.total());
   }
 
-  public static Chart overTime(VersionCounts versions) {
+  /** Returns the nodes of each day by their version. */
+  public Chart overTime() {
     var names = versions.names();
     var rows =
         Row.daily(
@@ -103,7 +125,9 @@ public final class VersionCharts {
     return new Chart(
         "versions",
         "Versions over time",
-        "Which versions the nodes ran each day, short-lived ones included. Rare versions are in \"other\".",
+        Words.sentences(
+            "Which versions the nodes ran each day, short-lived ones included. Rare versions are in \"other\"",
+            precision()),
         Kind.STACK,
         header,
         rows);

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.collector.figures.versions;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
@@ -16,7 +14,6 @@ import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Headcount;
-import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -54,7 +51,7 @@ public final class VersionCounts {
   private final Product product;
   private final PublicationPolicy policy;
   private final List<String> names;
-  private final Map<LocalDate, Breakdown> days = new TreeMap<>();
+  private final Map<LocalDate, Breakdown> days;
   private final Map<LocalDate, Map<String, Headcount>> counts = new TreeMap<>();
   private final Map<String, Headcount> running = new TreeMap<>();
   private final Breakdown now;
@@ -87,10 +84,12 @@ public final class VersionCounts {
     }
     var threshold = policy.threshold();
     var named = named(running);
-    counts.forEach((day, ofDay) -> days.put(day, group(ofDay, named, threshold)));
+    var byDay = new TreeMap<LocalDate, Map<String, Headcount>>();
+    counts.forEach((day, ofDay) -> byDay.put(day, group(ofDay, named)));
+    this.days = threshold.breakdowns(byDay);
     // The owner of the fleet gets more bars than there are colors over time.
     var frequent = threshold.breakdown(running).labels().stream().limit(MOST_OF_OWN_FLEET).toList();
-    this.now = group(running, threshold.hidesNothing() ? frequent : named, threshold);
+    this.now = on(shown.to()).next(group(running, threshold.hidesNothing() ? frequent : named));
     this.names = named.stream().filter(this::isShown).toList();
   }
 
@@ -143,14 +142,13 @@ public final class VersionCounts {
         .toList();
   }
 
-  private static Breakdown group(
-      Map<String, Headcount> counts, List<String> named, Threshold threshold) {
+  private static Map<String, Headcount> group(Map<String, Headcount> counts, List<String> named) {
     var cells = new LinkedHashMap<String, Headcount>();
     counts.forEach(
         (version, nodes) ->
             cells.merge(
                 named.contains(version) ? version : Grouping.OTHER, nodes, Headcount::plus));
-    return threshold.breakdown(cells);
+    return cells;
   }
 
   private boolean isShown(String name) {
@@ -226,12 +224,10 @@ public final class VersionCounts {
         now.labels().stream()
             .filter(VersionCounts::isVersion)
             .sorted(new VersionOrder().reversed());
-    var others = Stream.of(Grouping.OTHER, Division.ABSENT).filter(now.labels()::contains);
     var groups =
-        Stream.concat(named, others)
-            .map(name -> new Group(name, requireNonNull(now.count(name)), condition(name)))
-            .toList();
-    return new Division("version", "Version", "", groups);
+        Stream.concat(named, Stream.of(Grouping.OTHER, Division.ABSENT))
+            .map(name -> new Group(name, condition(name)));
+    return Division.of("version", "Version", "", groups.toList(), now);
   }
 
   private String condition(String name) {

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.figures.fields;
 
-import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
@@ -10,11 +9,13 @@ import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
+import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,13 +27,15 @@ class CrossesTest {
           "flag",
           "Flag",
           "",
-          List.of(new Group("yes", figure(55), "flag"), new Group("no", figure(45), "NOT flag")));
+          List.of(new Group("yes", "flag"), new Group("no", "NOT flag")),
+          new Threshold(20).breakdown(Map.of("yes", Headcount.of(55), "no", Headcount.of(45))));
   private static final Division VERSION =
       new Division(
           "version",
           "Version",
           "",
-          List.of(new Group("2", figure(50), "version = 2"), new Group("other", figure(50), "")));
+          List.of(new Group("2", "version = 2"), new Group("other", "")),
+          new Threshold(20).breakdown(Map.of("2", Headcount.of(50), "other", Headcount.of(50))));
 
   @TempDir Path folder;
 

@@ -1,12 +1,10 @@
-package dev.usagetelemetry.collector.figures.use;
+package dev.usagetelemetry.collector.population;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.KnownComponents;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
-import dev.usagetelemetry.collector.population.ActiveInstallations;
-import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;

@@ -1,16 +1,12 @@
-package dev.usagetelemetry.collector.figures.use;
+package dev.usagetelemetry.collector.population;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.usagetelemetry.collector.identity.Links;
-import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
-import dev.usagetelemetry.collector.population.DaySpan;
-import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.store.Expressions;
 import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.suppression.Headcount;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -26,7 +22,10 @@ import java.util.stream.Stream;
  *
  * <p>Ids link the messages of up to 90 days. Short-lived installations and unlinked nodes are of
  * one day. Of such stretches of a span, the one with the most counts, so the result is then a lower
- * bound. It is zero only if no message has a use.
+ * bound.
+ *
+ * <p>The last 7 days are those of the {@link ActiveInstallations}: they have the same short-lived
+ * installations, as far as ids tell, and the same total.
  */
 public final class FeatureUsers {
 
@@ -47,6 +46,7 @@ public final class FeatureUsers {
       """
       SELECT is_linked, is_linked AND NOT _short_lived AS lasting, _short_lived,
         (max(day) - DATE '1970-01-01') // if(lasting, %1$s, 1) AS stretch,
+        any_value(_installation) AS _installation,
         bit_or(in_spans) AS seen, %2$s AS answers, if(is_linked, 1, count(*)) AS alike,
         alike * avg(unit_size) AS sizes, alike * avg(unit_weight) AS weights
       FROM (%3$s) GROUP BY is_linked, _short_lived, if(is_linked, _installation, %4$s)
@@ -56,18 +56,19 @@ public final class FeatureUsers {
 
   private static final String SQL =
       """
-      SELECT place, span, is_linked, lasting, stretch, _short_lived, sum(n), sum(s), sum(w),
+      SELECT place, span, is_linked, lasting, stretch, _short_lived, is_counted, sum(n), sum(s), sum(w),
         sum(n) FILTER (tells), sum(s) FILTER (tells), sum(w) FILTER (tells),
         sum(n) FILTER (uses), sum(s) FILTER (uses), sum(w) FILTER (uses)
       FROM (
         SELECT *, (answer >> 32 >> span) & 1 = 1 AS uses, uses OR (answer >> span) & 1 = 1 AS tells
         FROM (
-          SELECT place, is_linked, lasting, stretch, _short_lived, seen, answer,
+          SELECT place, is_linked, lasting, stretch, _short_lived, is_counted, seen, answer,
             sum(alike) AS n, sum(sizes) AS s, sum(weights) AS w
-          FROM (SELECT *, unnest(%s) AS place, unnest(answers) AS answer FROM (%s)) GROUP BY ALL),
+          FROM (SELECT *, NOT is_linked OR lasting OR %s AS is_counted, unnest(%s) AS place, unnest(answers) AS answer FROM (%s))
+          GROUP BY ALL),
           range(%s) spans(span)
         WHERE (seen >> span) & 1 = 1)
-      GROUP BY 1, 2, 3, 4, 5, 6
+      GROUP BY 1, 2, 3, 4, 5, 6, 7
       """;
 
   private record Key(int feature, int span) {}
@@ -80,7 +81,8 @@ public final class FeatureUsers {
     }
   }
 
-  private record Found(Key key, Stretch stretch, boolean isShortLived, Users users) {}
+  private record Found(
+      Key key, Stretch stretch, boolean isShortLived, boolean isCounted, Users users) {}
 
   private final Map<Key, List<Found>> found = new HashMap<>();
   private final List<DaySpan> spans;
@@ -114,7 +116,7 @@ public final class FeatureUsers {
       for (var some : Expressions.split(features)) {
         var alike = Links.key("day, " + String.join(", ", some.values()));
         var units = UNITS.formatted(DaySpan.DAYS_OF_IDS, some.list(ANSWER), rows, alike);
-        var sql = SQL.formatted(some.places(), units, this.spans.size());
+        var sql = SQL.formatted(active.isCounted(), some.places(), units, this.spans.size());
         for (var row : Records.of(Found.class, view.derive(sql))) {
           found.computeIfAbsent(row.key(), none -> new ArrayList<>()).add(row);
         }
@@ -131,27 +133,43 @@ public final class FeatureUsers {
 
   /** The users of the feature at a place, in one of the spans. */
   public Users of(int feature, DaySpan span) {
-    var users = busiest(rows(feature, span).stream());
-    var total =
-        active.among() == Among.NODES ? (double) active.all().nodes() : active.all().atMost();
-    return span.equals(active.week()) ? users.within(total) : users;
+    var users = busiest(rows(feature, span).stream(), span);
+    var week = active.week();
+    if (span.equals(week)) {
+      var total =
+          active.among() == Among.NODES ? (double) active.all().nodes() : active.all().atMost();
+      return users.scaledTo(total);
+    }
+    // A longer span has no fewer users than its last week.
+    return span.contains(week) && spans.contains(week) ? users.max(of(feature, week)) : users;
   }
 
-  /** The short-lived ones of them. */
-  public Headcount shortLived(int feature, DaySpan span) {
-    return busiest(rows(feature, span).stream().filter(Found::isShortLived)).using();
+  /** Returns the short-lived users. */
+  public Users.Part shortLived(int feature, DaySpan span) {
+    return busiest(rows(feature, span).stream().filter(Found::isShortLived), span).using();
+  }
+
+  /** Returns the short-lived users of the last 7 days that are not active, on their busiest day. */
+  public Users.Part uncounted(int feature) {
+    var others = rows(feature, active.week()).stream().filter(row -> !row.isCounted());
+    return atATime(others.toList()).using();
   }
 
   /** One that has just restarted with new ids looks short-lived, so periods are never added. */
-  private static Users busiest(Stream<Found> rows) {
-    var all = rows.toList();
+  private Users busiest(Stream<Found> rows, DaySpan span) {
+    var isWeek = span.equals(active.week());
+    var all = rows.filter(row -> !isWeek || row.isCounted()).toList();
     var unlinked = all.stream().filter(row -> !row.stretch().isLinked()).toList();
     return all.stream()
         .filter(row -> row.stretch().isLinked())
         .collect(groupingBy(row -> row.stretch().period()))
         .values()
         .stream()
-        .map(FeatureUsers::atATime)
+        .map(
+            period ->
+                isWeek
+                    ? period.stream().map(Found::users).reduce(Users.NONE, Users::plus)
+                    : atATime(period))
         .reduce(Users.NONE, Users::max)
         .plus(atATime(unlinked));
   }
@@ -179,7 +197,7 @@ public final class FeatureUsers {
   }
 
   /** Whether any installation, or any unlinked node, has never reported the feature's field. */
-  boolean hasSilent(int feature, DaySpan span) {
+  public boolean hasSilent(int feature, DaySpan span) {
     return rows(feature, span).stream()
         .anyMatch(row -> row.users().reporting().seen() < row.users().all().seen());
   }
