@@ -194,7 +194,9 @@ final class NamelessNodes {
     var next = days.get(day.plusDays(1));
     var before = days.getOrDefault(day.minusDays(1), Ages.NOBODY);
     var daily = next == null ? before.second() - ages.third() : ages.second() - next.third();
-    var lasting = days.getOrDefault(day.plusDays(2), ages).third();
+    var lasting =
+        days.getOrDefault(day.plusDays(2), days.getOrDefault(day.plusDays(2L - WEEK), ages))
+            .third();
     var twice = IN_TIME / 2;
     var inUse = ages.all() - ages.first() + (Math.max(0, daily) / twice + lasting) * (1 - twice);
     return next == null ? inUse : Math.max(inUse, next.second());

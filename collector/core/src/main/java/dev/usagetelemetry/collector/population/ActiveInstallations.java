@@ -60,7 +60,8 @@ public final class ActiveInstallations {
       """
       SELECT _linked, _short_lived,
         max(day) - if(_linked AND NOT _short_lived, ((max(day) - DATE '1970-01-01') %% %s)::INTEGER, 0) AS stretch,
-        %s AS kind, _installation, count(*) AS nodes, bool_or(in_second_day) AS in_second_day
+        %s AS kind, _installation, count(*) AS nodes, bool_or(in_second_day) AS in_second_day,
+        max(day) < DATE '%s' AS was_absent
       FROM %s GROUP BY _installation, _linked, _short_lived
       """;
 
@@ -113,13 +114,14 @@ public final class ActiveInstallations {
                 UNITS.formatted(
                     DaySpan.DAYS_OF_IDS,
                     Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"),
+                    DaySpan.ofIds(last).from().minusDays(1),
                     candidates))
             .materialized();
     var sizes =
         Records.of(
             Cohorts.Size.class,
             units,
-            "_linked, _short_lived, stretch, kind, count(*), count(*) FILTER (in_second_day)",
+            "_linked, _short_lived, stretch, kind, count(*), count(*) FILTER (in_second_day), count(*) FILTER (was_absent)",
             "GROUP BY ALL");
     var quotas =
         Relation.ofNumbers(

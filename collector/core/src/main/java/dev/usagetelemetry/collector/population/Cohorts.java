@@ -4,11 +4,13 @@ import static java.util.stream.Collectors.groupingBy;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -37,8 +39,9 @@ final class Cohorts {
    * The size of a cohort.
    *
    * @param inSecondDay how many of its unlinked nodes had been up for one to two days
+   * @param absent how many of them had stopped reporting before the last day of the old ids
    */
-  record Size(Cohort cohort, long all, long inSecondDay) {}
+  record Size(Cohort cohort, long all, long inSecondDay, long absent) {}
 
   /**
    * What becomes of a cohort. Each number counts from its first member.
@@ -94,11 +97,7 @@ final class Cohorts {
                 .add(size.cohort.stretch, size.cohort.kind, size.all));
     var latest = areLinked ? DaySpan.ofIds(last).from() : last;
     if (areLinked) {
-      // The days before a change of ids lack those who have reported only after it, such as
-      // laptops.
-      var before = DaySpan.ofIds(latest.minusDays(1)).from();
-      apportion(old.on(before), onlyAfterChange)
-          .forEach((kind, number) -> old.add(before, kind, number));
+      addOnlyAfterChange(sizes, latest, onlyAfterChange);
     } else {
       removeRestarts(sizes, last);
     }
@@ -110,6 +109,28 @@ final class Cohorts {
             });
     var unused = topUp(young, last, countedYoung, Map.of());
     addToday(last, areLinked);
+  }
+
+  /**
+   * The days before a change of ids lack the installations that have reported only after it, such
+   * as laptops. These are taken to be of the same kinds as the others that do not report every day.
+   */
+  private void addOnlyAfterChange(List<Size> sizes, LocalDate change, long number) {
+    var before =
+        sizes.stream()
+            .filter(size -> !size.cohort.isYoung && size.cohort.stretch.isBefore(change))
+            .toList();
+    ToLongFunction<Size> weight =
+        before.stream().anyMatch(size -> size.absent > 0) ? Size::absent : Size::all;
+    var weights = before.stream().mapToLong(weight).sum();
+    var left = number;
+    for (var size :
+        before.stream().sorted(Comparator.comparingLong(each -> each.cohort.kind)).toList()) {
+      var part = weights == 0 ? 0 : left * weight.applyAsLong(size) / weights;
+      old.add(size.cohort.stretch, size.cohort.kind, part);
+      left -= part;
+      weights -= weight.applyAsLong(size);
+    }
   }
 
   /**

@@ -168,6 +168,17 @@ public final class Messages {
     return OptionalLong.of(earlier.derive(sql).count());
   }
 
+  /**
+   * Returns the stored messages of the active days, but of a node with a lasting id only the
+   * latest. Copies that share an id are separate nodes if their labels differ.
+   */
+  public Relation latestOfEachNode() throws SQLException {
+    var week = stored(lately(ACTIVE_DAYS));
+    return week.derive(
+        "FROM %s QUALIFY NOT (%s) OR day = max(day) OVER (PARTITION BY node, %s)"
+            .formatted(week, NodeIdentity.HAS_ID, ServiceColumns.SERVICE));
+  }
+
   /** Messages without the columns of this view, which are cheaper to read. */
   public Relation stored(DaySpan days) throws SQLException {
     return source.during(days);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ final class PictureWorld {
         var isOff =
             habit == Habit.OFF_ON_WEEKENDS
                 ? isWeekend
-                : habit == Habit.RUNS_WEEKLY && weekday.ordinal() != server % 5;
+                : habit == Habit.RUNS_WEEKLY && weekday.getValue() != 1 + server % 5;
         var runs = isOff ? Server.OFF : version.apply(day);
         if (starts.isEmpty()
             || !starts.lastEntry().getValue().equals(runs)
@@ -105,7 +106,7 @@ final class PictureWorld {
     return this;
   }
 
-  private void add(TreeMap<Long, String> starts, long until) {
+  private void add(NavigableMap<Long, String> starts, long until) {
     servers.add(new Server(servers.size(), servers.size(), starts, until, settings, jobs));
   }
 

@@ -170,9 +170,12 @@ class PicturesTest {
 
     var shown = publish(world.after(CHANGE_OF_IDS + daysLater, true, EXACT));
 
-    assertThat(shown.page())
-        .contains("Shares are of all 37.")
-        .contains("<b>20 of 37</b> installations with a known vulnerability");
+    // The oracle has compared the totals. On the day of the change, today's laptops look new.
+    var error = daysLater == 0 ? 2 : 0;
+    assertThat(headline(shown, "installations") + headline(shown, "tests"))
+        .isBetween(37L, 37L + error);
+    assertThat(shown.figures().at("/products/0/exposure/groups/0/count").asInt())
+        .isBetween(20, 20 + error);
   }
 
   /** Days 12 to 15 are Saturday to Tuesday. */

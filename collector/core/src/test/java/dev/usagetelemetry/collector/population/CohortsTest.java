@@ -69,7 +69,7 @@ class CohortsTest {
                       Character.isLowerCase(kind),
                       DAY_0.plusDays(Long.parseLong(each.group(1))),
                       Character.toUpperCase(kind));
-              return new Cohorts.Size(cohort, number, each.group(3).isEmpty() ? 0 : number);
+              return new Cohorts.Size(cohort, number, each.group(3).isEmpty() ? 0 : number, 0);
             })
         .toList();
   }

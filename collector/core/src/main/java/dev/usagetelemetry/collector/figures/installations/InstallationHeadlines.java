@@ -99,7 +99,8 @@ public final class InstallationHeadlines {
     // Those that came or left in this month, as far as ids tell. Without any, all may be others.
     var inMonth = installations.in(data.last(MONTH), Population.IN_USE).atLeast();
     var others = installations.areNamed() ? Math.max(1, 2 * inMonth - now - before) : now + before;
-    var isChance = Math.abs(now - before) < Math.max(CHANCE * Math.sqrt(others), before / 50.0);
+    var isChance =
+        Math.abs(now - before) < Math.max(CHANCE * Math.sqrt((double) others), before / 50.0);
     var to = threshold.count(now);
     var from = threshold.count(before);
     if (isChance || now == 0 || before == 0 || to == null || from == null) {

@@ -67,7 +67,7 @@ public final class ServicesMaker {
     var byLabel = new TreeMap<String, List<Sighting>>();
     var unlabeled = new ArrayList<Sighting>();
     for (var each : sightings) {
-      if (each.service() != null && each.day().isAfter(day.minusDays(Sighting.DAYS))) {
+      if (each.service() != null && each.day().isAfter(day.minusDays(Messages.ACTIVE_DAYS))) {
         byLabel.computeIfAbsent(each.service(), none -> new ArrayList<>()).add(each);
       } else if (each.service() == null && !each.day().isBefore(day)) {
         unlabeled.add(each);
@@ -81,7 +81,8 @@ public final class ServicesMaker {
     }
     all.sort(Comparator.comparing(Services.Service::risk, ServiceRisks.WORST_FIRST));
     var rows = all.stream().mapToLong(each -> each.stacks().size()).sum();
-    var completeness = gaps.completenessSince(day.minusDays(Sighting.DAYS - 1L)).unless(unread > 0);
+    var completeness =
+        gaps.completenessSince(day.minusDays(Messages.ACTIVE_DAYS - 1L)).unless(unread > 0);
     return new Services(
         count(labeled.size()),
         answer(labeled, risk -> risk.verdict().isAffected(), completeness),

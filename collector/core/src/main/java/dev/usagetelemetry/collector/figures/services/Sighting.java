@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.figures.services;
 
 import dev.usagetelemetry.collector.figures.days.Components;
-import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -33,18 +32,12 @@ record Sighting(
     long until,
     long nodes,
     long ofProduct) {
-  /** A service that sleeps over a weekend is still one. */
-  static final int DAYS = Messages.ACTIVE_DAYS;
-
   static final long DAY = 86_400;
 
   /** Only labels that change with each pod make more. */
   private static final int MOST = 20_000;
 
-  /**
-   * A node with a lasting id counts with its latest message. Nodes without a label are of the last
-   * day and today.
-   */
+  /** Nodes without a label are of the last day and today. */
   private static final String SQL =
       """
       SELECT %1$s, service, version, java, parts, versions, max(first), max(last), max(nodes), count(*) OVER ()
@@ -54,7 +47,7 @@ record Sighting(
           max(midnight + coalesce(arrived, 86399)) AS last
         FROM (
           SELECT day, epoch(day)::BIGINT, version, %2$s::VARCHAR, %3$s::BIGINT, %4$s::VARCHAR, %5$s
-          FROM %6$s QUALIFY NOT (%9$s) OR day = max(day) OVER (PARTITION BY node, %2$s)
+          FROM %6$s
         ) AS latest(day, midnight, version, service, arrived, java, parts, versions)
         WHERE service IS NOT NULL OR day >= DATE %7$s
         GROUP BY ALL)
@@ -63,7 +56,7 @@ record Sighting(
 
   /** Those of a product in its last week, the latest first. */
   static List<Sighting> of(Product product, Messages days) throws SQLException {
-    var messages = days.stored(days.lately(DAYS));
+    var messages = days.latestOfEachNode();
     var present = messages.columns();
     UnaryOperator<String> column =
         name -> present.contains(name) ? DuckDb.quoteIdentifier(name) : "NULL";
@@ -77,8 +70,7 @@ record Sighting(
             Components.columns(product, messages, Optional.empty()),
             messages,
             DuckDb.quoteLiteral(days.span().to()),
-            MOST,
-            NodeIdentity.HAS_ID);
+            MOST);
     return Records.of(Sighting.class, messages.derive(sql));
   }
 
