@@ -96,7 +96,9 @@ class ReleasedDaysIT {
           if (isSame
               || !(List.of("BARS", "SHARES").contains(chart.path("kind").asString())
                   || name.equals(WRONG))) {
-            assertThat(rows).as(name).isEqualTo(chart.path("rows"));
+            // Releases up to 1.2.0 left out the days since a release that have no figure.
+            var isCurve = chart.path("kind").asString().equals("CURVE");
+            assertThat(rows.valueStream().filter(row -> !isCurve || row.valueStream().skip(1).anyMatch(JsonNode::isNumber))).as(name).containsExactlyElementsOf(chart.path("rows"));
           }
         }
       }

@@ -44,12 +44,23 @@ class RuleTest {
 
   @Test
   void a_version_vanishes_if_hardly_any_node_has_it_left() {
-    var vanished = figures(MADE.minusDays(1), chart("versions", "4.3.1", 500L, null));
+    var vanished = figures(MADE.minusDays(1), afterLosing431(990));
     assertThat(Rule.of("version").met(vanished))
         .containsExactly(
             "Apache Kafka 4.3.1: no group of nodes is left on 2026-12-22, after 500 a week before");
     var replaced = figures(MADE.minusDays(1), chart("versions", "4.3.1", 500L, 300L));
     assertThat(Rule.of("version").met(replaced)).isEmpty();
+  }
+
+  @Test
+  void a_version_has_not_vanished_if_a_hidden_group_has_many_nodes() {
+    assertThat(Rule.of("version").met(figures(MADE.minusDays(1), afterLosing431(700)))).isEmpty();
+  }
+
+  /** Of 1,000 nodes, 500 ran 4.3.1 a week ago. Now only 4.4.0 has a number. */
+  private static Chart afterLosing431(long nodesOn440) {
+    var rows = List.of(Row.named("2026-12-15").with(figure(500)).with(figure(500)), Row.named("2026-12-22").with(null).with(figure(nodesOn440)));
+    return new Chart("versions", "", "", Kind.STACK, List.of("day", "4.3.1", "4.4.0"), rows);
   }
 
   @Test

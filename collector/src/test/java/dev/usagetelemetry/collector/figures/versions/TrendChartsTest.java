@@ -35,7 +35,7 @@ class TrendChartsTest {
       var versions =
           new VersionCounts(
               Reporters.of(kafka, days, new PublicationPolicy(new Threshold(1), null)));
-      assertThat(VersionCharts.overTime(versions).columns())
+      assertThat(new VersionCharts(versions, days.end(), new Threshold(1)).overTime().columns())
           .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
     }
   }

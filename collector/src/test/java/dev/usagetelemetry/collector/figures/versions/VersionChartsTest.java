@@ -60,9 +60,9 @@ class VersionChartsTest {
       var days = DaysInMemory.of(kafka, messages, DaySpan.until(DAY, 2));
       var reporters = Reporters.of(kafka, days, policy);
       var versions = new VersionCounts(reporters);
-      var stacks = new Stacks(reporters, BUILT_IN);
-      now = new VersionCharts(versions, DAY).now();
-      spread = new VersionCharts(versions, DAY).spread().orElseThrow();
+      var stacks = new Stacks(reporters, BUILT_IN, reporters.active().nodes());
+      now = new VersionCharts(versions, DAY, policy.threshold()).now();
+      spread = new VersionCharts(versions, DAY, policy.threshold()).spread().orElseThrow();
       headlines = new ArrayList<>(new VersionHeadlines(versions, stacks, reporters).headlines());
       new SupportHeadlines(stacks, reporters).own().ifPresent(headlines::add);
     }
