@@ -70,8 +70,8 @@ class LossesOnThePageTest {
     send(0, 20, "1.0", "'unlisted':0");
     publishAfter(0, 20);
 
-    assertThat(groups("store").values()).containsExactlyInAnyOrder(60, 23);
-    assertThat(groups("size").values()).containsExactlyInAnyOrder(60, 23);
+    assertThat(groups("store")).isEqualTo(Map.of("Disk", 60, "absent", 20));
+    assertThat(groups("size")).isEqualTo(Map.of("1", 60, "absent", 20));
   }
 
   @Test
@@ -190,6 +190,7 @@ class LossesOnThePageTest {
         .valueStream()
         .filter(chart -> chart.path("id").stringValue().equals(field))
         .flatMap(chart -> chart.path("rows").valueStream())
+        .filter(row -> row.get(1).isNumber())
         .collect(Collectors.toMap(row -> row.get(0).stringValue(), row -> row.get(1).intValue()));
   }
 }

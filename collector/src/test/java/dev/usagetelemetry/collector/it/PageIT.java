@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -284,17 +285,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   private static void requireNoSmallCell(JsonNode figures) {
     for (var product : figures.path("products")) {
       var nodes = product.path("nodes").longValue();
-      var active =
-          product
-              .path("charts")
-              .valueStream()
-              .filter(chart -> chart.path("id").stringValue().equals("version"))
-              .flatMap(chart -> chart.path("rows").valueStream())
-              .mapToLong(row -> row.get(1).longValue())
-              .sum();
-      assertThat(active)
-          .as("the active nodes include those of the last day")
-          .isGreaterThanOrEqualTo(nodes);
+      var totals = new HashSet<Long>();
       var tests = product.path("tests").longValue();
       assertThat(tests).as("tests").matches(count -> count == 0 || count >= MIN_GROUP);
       for (var chart : product.path("charts")) {
@@ -304,7 +295,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
           var ofNodes =
               chart.path("id").stringValue().startsWith(UseCharts.USES)
                   ? 0
-                  : chart.path("kind").stringValue().equals("SHARES") ? 1 : row.size();
+                  : chart.path("kind").stringValue().matches("SHARES|BARS") ? 1 : row.size();
           for (var cell :
               row.valueStream()
                   .skip(1)
@@ -319,10 +310,15 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             chart.path("installations").valueStream().filter(JsonNode::isIntegralNumber).toList()) {
           assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(MIN_GROUP);
         }
-        if (chart.path("kind").stringValue().equals("BARS")) {
-          assertThat(sum).as("all nodes are in %s", chart.path("id")).isEqualTo(active);
+        if (chart.path("kind").stringValue().equals("BARS")
+            && !chart.path("words").stringValue().contains("approximate")) {
+          totals.add(sum);
         }
       }
+      assertThat(totals)
+          .as("each exact chart has all active nodes, which include those of the last day")
+          .singleElement()
+          .matches(active -> active >= nodes);
     }
   }
 

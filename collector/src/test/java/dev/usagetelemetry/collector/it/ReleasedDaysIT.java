@@ -98,7 +98,13 @@ class ReleasedDaysIT {
                   || name.equals(WRONG))) {
             // Releases up to 1.2.0 left out the days since a release that have no figure.
             var isCurve = chart.path("kind").asString().equals("CURVE");
-            assertThat(rows.valueStream().filter(row -> !isCurve || row.valueStream().skip(1).anyMatch(JsonNode::isNumber))).as(name).containsExactlyElementsOf(chart.path("rows"));
+            assertThat(
+                    rows.valueStream()
+                        .filter(
+                            row ->
+                                !isCurve || row.valueStream().skip(1).anyMatch(JsonNode::isNumber)))
+                .as(name)
+                .containsExactlyElementsOf(chart.path("rows"));
           }
         }
       }

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -95,8 +96,10 @@ public record Rule(Kind kind, int percent) {
    */
   private Optional<String> collapsed(ProductFigures product, Threshold threshold) {
     return product.chart("installations").map(Point::of).orElse(List.of()).stream()
-        .filter(point -> point.since().equals(product.day().minusDays(WEEK)))
-        .findFirst()
+        // The line may have a gap on that very day.
+        .filter(point -> !point.since().isAfter(product.day().minusDays(WEEK)))
+        .filter(point -> point.since().isAfter(product.day().minusDays(WEEK + 3)))
+        .max(Comparator.comparing(Point::since))
         .filter(then -> hasFallen(then.figure().number().doubleValue(), threshold.minGroup() - 1))
         .map(
             then ->

@@ -21,7 +21,8 @@ record Attention(
     List<CanWeRemoveIt.Entry> features,
     boolean isStale) {
 
-  static final String OUTSIDE_THE_TOTAL = "Seen on one day of this week, and not part of the total";
+  static final String OUTSIDE_THE_TOTAL =
+      "The total counts only some of the week's short-lived installations";
 
   /** More would push the rest off the first screen. */
   private static final int MOST_FEATURES = 2;

@@ -79,8 +79,9 @@ final class Steps {
       }
     }
     // A range that has every possible value, such as "0 or more", says nothing.
-    ranges.removeIf(range -> range.from() <= 0 && range.to() == Long.MAX_VALUE);
-    return ranges;
+    var hasEveryValue =
+        ranges.size() == 1 && ranges.get(0).from() <= 0 && ranges.get(0).to() == Long.MAX_VALUE;
+    return hasEveryValue ? List.of() : ranges;
   }
 
   private static String label(long from, long lastStep, String unit) {

@@ -59,7 +59,10 @@ class RuleTest {
 
   /** Of 1,000 nodes, 500 ran 4.3.1 a week ago. Now only 4.4.0 has a number. */
   private static Chart afterLosing431(long nodesOn440) {
-    var rows = List.of(Row.named("2026-12-15").with(figure(500)).with(figure(500)), Row.named("2026-12-22").with(null).with(figure(nodesOn440)));
+    var rows =
+        List.of(
+            Row.named("2026-12-15").with(figure(500)).with(figure(500)),
+            Row.named("2026-12-22").with(null).with(figure(nodesOn440)));
     return new Chart("versions", "", "", Kind.STACK, List.of("day", "4.3.1", "4.4.0"), rows);
   }
 

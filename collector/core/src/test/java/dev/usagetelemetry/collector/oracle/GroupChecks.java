@@ -135,9 +135,17 @@ final class GroupChecks {
     var hidden = line(field, chart, day, "other");
     var both = line(field, chart, day, series).or(hidden);
     var hiddenNodes = count(world.on(day), hidden);
-    var other = chart.path("columns").valueStream().map(JsonNode::asString).toList().indexOf("other");
-var hasOther = chart.path("rows").path(Oracle.labels(chart).indexOf(day.toString())).path(other).isNumber();
-return hasOther || world.hidesNothing() ? 0 : Math.max(hiddenNodes, halfAGroup(world.on(day), both));
+    var other =
+        chart.path("columns").valueStream().map(JsonNode::asString).toList().indexOf("other");
+    var hasOther =
+        chart
+            .path("rows")
+            .path(Oracle.labels(chart).indexOf(day.toString()))
+            .path(other)
+            .isNumber();
+    return hasOther || world.hidesNothing()
+        ? 0
+        : Math.max(hiddenNodes, halfAGroup(world.on(day), both));
   }
 
   /** Who is behind a point of a chart over time. */

@@ -103,6 +103,10 @@ class GroupingTest {
   @Test
   void a_range_that_has_every_value_is_left_out() {
     assertThat(steps(MIN_GROUP, Map.of(1L, 15L, 5L, 15L), "")).isEmpty();
+    assertThat(cells(steps(MIN_GROUP, Map.of(-1L, 50L, 1L, 15L, 5L, 15L), "")))
+        .as("beside negative values, it says something")
+        .map(GroupingTest::words)
+        .containsExactly("below 0 50", "0 or more 30");
   }
 
   @Test
