@@ -2,9 +2,9 @@ package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.schema.DeletedFields;
 import dev.usagetelemetry.collector.schema.NamedSchema;
+import dev.usagetelemetry.collector.store.AffectedFile;
 import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.Deletion;
-import dev.usagetelemetry.collector.store.Finding;
 import dev.usagetelemetry.collector.store.KeptSchemas;
 import dev.usagetelemetry.collector.store.Selection;
 import dev.usagetelemetry.collector.store.ServiceColumns;
@@ -145,8 +145,8 @@ final class DeleteCommand implements Callable<Integer> {
     out.flush();
     var unreadable =
         findings.stream()
-            .filter(each -> each.kind() == Finding.Kind.UNREADABLE)
-            .map(Finding::file)
+            .filter(each -> each.kind() == AffectedFile.Kind.UNREADABLE)
+            .map(AffectedFile::file)
             .findFirst();
     if (unreadable.isPresent()) {
       throw new IOException(
@@ -219,9 +219,11 @@ final class DeleteCommand implements Callable<Integer> {
    * reported as deleted.
    */
   private static void requireKnown(
-      DataFolder data, Selection.Fields selection, List<Finding> findings) throws IOException {
+      DataFolder data, Selection.Fields selection, List<AffectedFile> findings) throws IOException {
     if (findings.stream()
-        .noneMatch(each -> each.kind() == Finding.Kind.DAY || each.kind() == Finding.Kind.SCHEMA)) {
+        .noneMatch(
+            each ->
+                each.kind() == AffectedFile.Kind.DAY || each.kind() == AffectedFile.Kind.SCHEMA)) {
       var products = KeptSchemas.read(data, BundledSchemas.read(), List.of());
       var name = selection.fields().names().get(0);
       var isBuiltIn =
@@ -235,7 +237,7 @@ final class DeleteCommand implements Callable<Integer> {
     }
   }
 
-  private static String describe(Finding finding) {
+  private static String describe(AffectedFile finding) {
     return switch (finding.kind()) {
       case DAY -> messages(finding.messages());
       case SCHEMA -> "a schema with the field";
@@ -245,13 +247,13 @@ final class DeleteCommand implements Callable<Integer> {
     };
   }
 
-  private String summary(List<Finding> findings) {
+  private String summary(List<AffectedFile> findings) {
     if (findings.isEmpty() && field == null) {
       return "No message matches.";
     }
     var what =
         (field == null ? "" : field + " for good, from ")
-            + messages(findings.stream().mapToLong(Finding::messages).sum());
+            + messages(findings.stream().mapToLong(AffectedFile::messages).sum());
     return isConfirmed
         ? "Deleted " + what + ". Backups and published pages are as they were."
         : "This would delete " + what + ". To do it, add --yes.";

@@ -67,9 +67,9 @@ class CatalogTest {
       String events, String affected, String unknown, String unaffected) throws IOException {
     var catalog = catalog(Osv.about("A", "", TOMCAT, events));
 
-    assertVerdict(catalog, affected, Verdict.AFFECTED);
-    assertVerdict(catalog, unknown, Verdict.UNKNOWN);
-    assertVerdict(catalog, unaffected, Verdict.UNAFFECTED);
+    assertVerdict(catalog, affected, AffectedStatus.AFFECTED);
+    assertVerdict(catalog, unknown, AffectedStatus.UNKNOWN);
+    assertVerdict(catalog, unaffected, AffectedStatus.UNAFFECTED);
   }
 
   @Test
@@ -77,12 +77,17 @@ class CatalogTest {
     var early = Osv.affected(TOMCAT, "introduced=9.0.0 fixed=9.4.52");
     var late = Osv.affected(TOMCAT + "-util", "introduced=0 fixed=12.0.2");
 
-    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.51 12.0.1", Verdict.AFFECTED);
-    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.52 11.0.1", Verdict.UNKNOWN);
     assertVerdict(
-        catalog(Osv.with("A", "", early, listing(late, "12.0.0"))), "9.4.52", Verdict.UNAFFECTED);
+        catalog(Osv.with("A", "", early, late)), "9.4.51 12.0.1", AffectedStatus.AFFECTED);
+    assertVerdict(catalog(Osv.with("A", "", early, late)), "9.4.52 11.0.1", AffectedStatus.UNKNOWN);
     assertVerdict(
-        catalog(Osv.with("A", "", early, listing(late, "9.4.1"))), "9.4.52", Verdict.AFFECTED);
+        catalog(Osv.with("A", "", early, listing(late, "12.0.0"))),
+        "9.4.52",
+        AffectedStatus.UNAFFECTED);
+    assertVerdict(
+        catalog(Osv.with("A", "", early, listing(late, "9.4.1"))),
+        "9.4.52",
+        AffectedStatus.AFFECTED);
   }
 
   @Test
@@ -92,16 +97,16 @@ class CatalogTest {
     var later =
         Osv.with("B", "", listing(Osv.affected(TOMCAT, "introduced=3.0.0 fixed=3.0.1"), "3.0.0"));
 
-    assertVerdict(catalog(unfixed + later), "2.4.8", Verdict.AFFECTED);
-    assertVerdict(catalog(unfixed + later), "3.5.0", Verdict.UNAFFECTED);
-    assertVerdict(catalog(unfixed), "3.5.0", Verdict.AFFECTED);
+    assertVerdict(catalog(unfixed + later), "2.4.8", AffectedStatus.AFFECTED);
+    assertVerdict(catalog(unfixed + later), "3.5.0", AffectedStatus.UNAFFECTED);
+    assertVerdict(catalog(unfixed), "3.5.0", AffectedStatus.AFFECTED);
   }
 
   private static String listing(String entry, String release) {
     return entry.replace("\"ranges\"", "\"versions\": [\"%s\"], \"ranges\"".formatted(release));
   }
 
-  private static void assertVerdict(Catalog catalog, String versions, Verdict expected) {
+  private static void assertVerdict(Catalog catalog, String versions, AffectedStatus expected) {
     for (var version : versions == null ? new String[0] : versions.split(" ", -1)) {
       assertThat(catalog.riskOf(List.of(new RunningVersion("tomcat", version)), DAY).verdict())
           .as(version)
@@ -122,7 +127,12 @@ class CatalogTest {
     ", springBoot, 3.5.0, UNKNOWN, 0, UNKNOWN"
   })
   void a_node_has_the_risks_of_its_components_and_each_advisory_once(
-      String version, String key, String inside, Verdict verdict, int advisories, Support support)
+      String version,
+      String key,
+      String inside,
+      AffectedStatus verdict,
+      int advisories,
+      Support support)
       throws IOException {
     var catalog = catalog(IN_TOMCAT_AND_BOOT);
     var parts = new Components(key, inside).inside("tomcat", version, BUILT_IN);

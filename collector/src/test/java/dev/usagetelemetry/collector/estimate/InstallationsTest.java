@@ -94,14 +94,14 @@ class InstallationsTest {
             new Counted(
                 span,
                 all,
-                installations.areNamed()
+                installations.haveLastingIds()
                     ? truth.withTestsOfOneDay(span)
                     : truth.seen(span.from(), span.to()).installations()));
-        if (span.days() == 1 && !installations.areNamed()) {
+        if (span.days() == 1 && !installations.haveLastingIds()) {
           assertThat(installations.in(span, Population.IN_USE).atLeast())
               .as("without tests on %s", span.from())
               .isCloseTo(truth.inUse(span.from(), span.to()).installations(), withPercentage(3));
-        } else if (span.days() > 1 && installations.areNamed()) {
+        } else if (span.days() > 1 && installations.haveLastingIds()) {
           var inUse = installations.in(span, Population.IN_USE);
           counted.add(
               new Counted(span, inUse, truth.inUse(span.from(), span.to()).installations()));

@@ -102,7 +102,7 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
    * day.
    */
   public NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
-    var findings = new Findings(advisories, part.id(), List.of(part.version()));
+    var findings = new AdvisoryMatches(advisories, part.id(), List.of(part.version()));
     var release = release(part.id(), part.version());
     return new NodeRisk.Part(
         part,

@@ -21,13 +21,13 @@ public record NodeRisk(List<Part> parts) {
    */
   public record Part(
       RunningVersion running,
-      Verdict verdict,
+      AffectedStatus verdict,
       List<Advisory> advisories,
       Support support,
       @Nullable LocalDate supportEnds) {}
 
-  public Verdict verdict() {
-    return parts.stream().map(Part::verdict).reduce(Verdict::and).orElseThrow();
+  public AffectedStatus verdict() {
+    return parts.stream().map(Part::verdict).reduce(AffectedStatus::and).orElseThrow();
   }
 
   /**

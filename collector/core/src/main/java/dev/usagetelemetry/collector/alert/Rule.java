@@ -18,18 +18,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the figures need a look: they are compared with those of a week before, since many nodes
- * rest on weekends.
+ * A rule of {@code publish --alert}, which is met when a number of nodes has dropped. The last day
+ * is compared with the same weekday a week earlier, because many nodes are off on weekends.
  *
- * @param percent by which a number has to fall
+ * @param percent the percentage by which the number must have dropped
  */
 public record Rule(Kind kind, int percent) {
 
-  /** What may fall. */
+  /** The numbers that a rule can watch. */
   public enum Kind {
-    /** The nodes of a product. */
+    /** Watches all nodes of a product. */
     DIP("nodes", 20),
-    /** The nodes of a version. */
+    /** Watches the nodes of each version. */
     VERSION("versions", 80);
 
     private final String chart;
@@ -46,13 +46,16 @@ public record Rule(Kind kind, int percent) {
 
   private static final int WEEK = 7;
 
-  /** How many standard deviations chance explains. */
-  private static final int CHANCE = 3;
+  /**
+   * The number of standard deviations that a drop must exceed, so that chance does not trigger an
+   * alert.
+   */
+  private static final int MIN_DEVIATIONS = 3;
 
   /**
-   * Reads a rule such as {@code dip} or {@code version=50%}.
+   * Parses a rule such as {@code dip} or {@code version=50%}.
    *
-   * @throws IllegalArgumentException if the text names no rule
+   * @throws IllegalArgumentException if the text is not a rule
    */
   public static Rule of(String typed) {
     var rule = TYPED.matcher(typed.toLowerCase(Locale.ROOT));
@@ -64,7 +67,10 @@ public record Rule(Kind kind, int percent) {
     return new Rule(kind, rule.group(2) == null ? kind.percent : Integer.parseInt(rule.group(2)));
   }
 
-  /** A line for each number that has fallen, with the figures. */
+  /**
+   * Returns a line of text for each product or version that meets this rule, with the numbers
+   * before and after.
+   */
   public List<String> met(Figures figures) {
     var lines = new ArrayList<String>();
     for (var product : figures.products()) {
@@ -82,7 +88,10 @@ public record Rule(Kind kind, int percent) {
     return lines;
   }
 
-  /** Nobody wants to hear for a year that a product is gone. */
+  /**
+   * Returns whether a product has stopped reporting within the last week. After that week, the
+   * alert ends, so that it does not repeat for a year.
+   */
   private static boolean isSilent(ProductFigures product, Figures figures) {
     var yesterday = figures.made().minusDays(1);
     return product.today() == null
@@ -91,12 +100,14 @@ public record Rule(Kind kind, int percent) {
   }
 
   /**
-   * The last day has too few installations to show its nodes, which may still be many. So the
-   * installations of a week before are compared with the most that can be left.
+   * Checks for a drop if the last day has too few installations for its nodes to be shown. Those
+   * nodes may still be many, so the installations of a week earlier are compared with the most
+   * installations that can be left.
    */
   private Optional<String> collapsed(ProductFigures product, Threshold threshold) {
     return product.chart("installations").map(Point::of).orElse(List.of()).stream()
-        // The line may have a gap on that very day.
+        // The line may have a gap exactly a week earlier, so the two days before that are accepted
+        // too.
         .filter(point -> !point.since().isAfter(product.day().minusDays(WEEK)))
         .filter(point -> point.since().isAfter(product.day().minusDays(WEEK + 3)))
         .max(Comparator.comparing(Point::since))
@@ -120,8 +131,9 @@ public record Rule(Kind kind, int percent) {
                 .map(Point::figure)
                 .findFirst()
                 .orElse(null);
-        // A number that is hidden now may be all nodes that no series names, or just below the
-        // threshold. If "other" is hidden too, it may have twice the nodes that the series leave.
+        // If the version's number is hidden now, its upper bound is used: all nodes that no named
+        // version has, or just below the threshold. If "other" is hidden too, one number is
+        // approximate, so that remainder is doubled.
         var today = points.stream().filter(point -> point.since().equals(product.day())).toList();
         var named = today.stream().filter(point -> !point.series().equals(Grouping.OTHER)).toList();
         var other =
@@ -140,7 +152,8 @@ public record Rule(Kind kind, int percent) {
   }
 
   private boolean hasFallen(double before, double now) {
-    return now <= before * (100 - percent) / 100 && before - now > CHANCE * Math.sqrt(before + now);
+    return now <= before * (100 - percent) / 100
+        && before - now > MIN_DEVIATIONS * Math.sqrt(before + now);
   }
 
   private String line(ProductFigures product, Point before, @Nullable Figure now) {

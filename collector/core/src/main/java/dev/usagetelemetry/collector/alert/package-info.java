@@ -1,4 +1,7 @@
-/** Rules that tell a cron job or a build when the figures need a look. */
+/**
+ * The rules by which {@code publish --alert} tells a cron job or a build that the figures need
+ * attention.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.alert;
 

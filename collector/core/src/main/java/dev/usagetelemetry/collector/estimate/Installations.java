@@ -14,25 +14,25 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Counts installations in spans of days. Most have ids that outlive a restart. The others can only
- * be counted on each day.
+ * Counts installations in spans of days. Installations whose ids survive a restart are followed
+ * across days. The others can only be estimated day by day.
  */
 public final class Installations {
 
   private final DaySpan data;
   private final Map<Population, JoinedIds> named = new EnumMap<>(Population.class);
-  private final NamelessNodes fewest;
-  private final NamelessNodes most;
-  private final boolean areNamed;
+  private final NodesWithoutIds fewest;
+  private final NodesWithoutIds most;
+  private final boolean haveLastingIds;
 
   /**
    * Reads the messages.
    *
-   * @param spans to count, besides each day
+   * @param spans the spans that will be counted, in addition to each single day
    */
   public Installations(Messages messages, List<DaySpan> spans) throws SQLException {
     this.data = messages.span();
-    var nameless = NamelessNodes.read(messages);
+    var nameless = NodesWithoutIds.read(messages);
     this.fewest = nameless.fewest();
     this.most = nameless.most();
     for (var population : Population.values()) {
@@ -51,23 +51,26 @@ public final class Installations {
     }
     var withIds = sum(data, day -> named(day, Population.IN_USE));
     var without = sum(data, day -> most.on(day.from(), Population.IN_USE));
-    this.areNamed = without == 0 || withIds > without;
-  }
-
-  /** Whether most have ids. If not, a span of several days gives a range. */
-  public boolean areNamed() {
-    return areNamed;
+    this.haveLastingIds = without == 0 || withIds > without;
   }
 
   /**
-   * How many there were.
+   * Returns whether most installations have lasting ids. If not, the count for several days is a
+   * range.
+   */
+  public boolean haveLastingIds() {
+    return haveLastingIds;
+  }
+
+  /**
+   * Returns the number of installations in a span.
    *
-   * @param span one of those given, or a day
-   * @param population whom to count. Short-lived ones count with the span's busiest day, except in
-   *     the upper end of a range, which takes each for a new installation
+   * @param span a single day, or one of the spans that were passed to the constructor
+   * @param population which installations to count. Short-lived installations count with the span's
+   *     busiest day, except in the upper bound of a range, where each counts as a new installation
    */
   public Estimate in(DaySpan span, Population population) {
-    if (areNamed) {
+    if (haveLastingIds) {
       return Estimate.of(byIds(span, population, fewest), byIds(span, population, most));
     }
     if (span.days() == 1) {
@@ -82,15 +85,15 @@ public final class Installations {
   }
 
   /**
-   * Returns the active installations that are not short-lived. Without ids, a server that has just
-   * restarted looks short-lived, and only the estimates of the days know how many such servers
-   * there are.
+   * Returns the number of active installations that are not short-lived. Without ids, a server that
+   * has just restarted looks short-lived, so the result is raised to the highest daily estimate of
+   * the week.
    */
   public Estimate lasting(ActiveInstallations active) {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());
     var atLeast = active.all().atLeast() - active.shortLived().atLeast();
     var atMost = active.all().atMost() - active.shortLived().atMost();
-    if (!areNamed) {
+    if (!haveLastingIds) {
       for (var day : active.week().and(data).map(DaySpan::eachDay).orElse(List.of())) {
         var estimate = in(day, Population.IN_USE);
         atLeast = Math.max(atLeast, (double) Math.min(all.atLeast(), estimate.atLeast()));
@@ -101,24 +104,28 @@ public final class Installations {
   }
 
   /**
-   * Returns the factor that scales a sum over some messages of a day to that day's installations.
-   * Without ids, the sum lacks the servers that have just restarted, which are taken to be like the
-   * others.
+   * Returns the factor that scales a sum over one day's messages to all installations of that day.
+   * Without ids, the sum lacks the servers that have just restarted, which are assumed to be like
+   * the others.
    *
-   * @param summed the installations that the summed messages add up to
+   * @param summed the number of installations that the summed messages represent
    */
   public double scale(LocalDate day, Population population, double summed) {
     var estimated = in(DaySpan.day(day), population).atMost();
-    // The estimate is rounded, and parts of installations do not add up exactly.
+    // A difference of up to 1 is ignored, because the estimate is rounded and fractions of
+    // installations do not add up exactly.
     return summed < 1 || Math.abs(estimated - summed) < 1 + 1e-6 ? 1 : estimated / summed;
   }
 
-  private double on(DaySpan day, Population population, NamelessNodes nameless) {
+  private double on(DaySpan day, Population population, NodesWithoutIds nameless) {
     return named(day, population) + nameless.on(day.from(), population);
   }
 
-  /** The few without an id are taken to come and go as the others do. */
-  private double byIds(DaySpan span, Population population, NamelessNodes nameless) {
+  /**
+   * Counts the installations of a span if most have lasting ids. The few without ids are assumed to
+   * come and go at the same rate as the others.
+   */
+  private double byIds(DaySpan span, Population population, NodesWithoutIds nameless) {
     var withIds = sum(span, day -> named(day, Population.IN_USE));
     var inUse = sum(span, day -> nameless.on(day.from(), Population.IN_USE));
     var shortLived =
@@ -136,7 +143,8 @@ public final class Installations {
   }
 
   private double named(DaySpan span, Population population) {
-    // After one day, nobody has been seen on another one.
+    // With only one stored day, nobody can have been seen twice, so nobody is treated as
+    // short-lived.
     return requireNonNull(named.get(data.days() == 1 ? Population.EVERYBODY : population)).in(span);
   }
 }

@@ -7,27 +7,31 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts installations in spans of days in which all ids may change, with nothing that links an old
- * id to a new one. So the days before and after the change are counted apart, and then joined: a
- * node that has been up for longer than its id exists was there before.
+ * Counts installations in a span of days during which all ids may change. Nothing links an old id
+ * to a new id, so the days before and after the change are counted separately and then combined. A
+ * node whose uptime reaches back before the change must have been there before.
  */
 final class JoinedIds {
 
   private final Map<DaySpan, Seen> parts = new HashMap<>();
   private Starts starts = new Starts(0, 0);
 
-  /** Adds spans in which no id changes, and what started in all of them. */
+  /**
+   * Adds the counts for one period of ids: the installations seen in each span within it, and the
+   * starts in the whole period.
+   */
   void add(Map<DaySpan, Seen> more, Starts started) {
     parts.putAll(more);
     starts = starts.plus(started);
   }
 
   /**
-   * How many there were. Those that started after a change are added to those before it; or those
-   * that left before it, to those after it. A silent node is missing from one of the sums, so the
-   * higher one is right.
+   * Returns the number of installations in a span. There are two ways to combine periods: add the
+   * installations that started after a change of ids to those before it, or add those that left
+   * before the change to those after it. A node that did not report is missing from one of the
+   * sums, so the higher sum is used.
    *
-   * @param span of which each part was added
+   * @param span a span whose part in each period of ids has been added
    */
   double in(DaySpan span) {
     var joined = 0.0;
@@ -41,7 +45,7 @@ final class JoinedIds {
     return joined;
   }
 
-  /** The part of starts that are of a new installation. The others are restarts. */
+  /** Returns the fraction of server starts that are new installations rather than restarts. */
   private double isNew() {
     var all = starts.unknown() + starts.known();
     return all == 0 ? 1 : starts.unknown() / all;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.collector.estimate;
 
-/** Which installations are counted. */
+/** Selects which installations a count includes. */
 public enum Population {
   EVERYBODY,
-  /** All but the short-lived ones. */
+  /** All installations except the short-lived ones. */
   IN_USE
 }

@@ -10,16 +10,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Counts the linked installations of one period of ids in any number of spans. Each installation
- * has a bit for each day on which it was seen, so a span is a mask.
+ * Counts the installations with lasting ids in any number of spans within one period of ids. Each
+ * installation has a bit for each day on which it reported, so a span is a bit mask.
  */
 final class Presence {
 
   /**
-   * {@code young} has a bit for each day on which all nodes that reported had been up for less than
-   * a day, and {@code late} those after the period's first day. {@code older} is true if a node was
-   * up before the ids changed. If the ids changed during an outage, the first two days after it
-   * count as {@code at_once}, and nobody who was seen in the three days before it is {@code gone}.
+   * Counts the installations of each span, and how many of them started or left at the edges of the
+   * period.
+   *
+   * <p>The mask {@code young} has the days on which all reporting nodes had been up for less than a
+   * day, and {@code late} has those days without the period's first day. {@code older} is true if a
+   * node was up before the ids changed. If the ids changed during an outage, the first two days
+   * after the outage count as {@code at_once}, and nobody who was seen in the three days before it
+   * is {@code gone}.
    */
   private static final String SQL =
       """
@@ -45,17 +49,19 @@ final class Presence {
       WHERE (days & bits) <> 0 GROUP BY 1, 2
       """;
 
-  /** How many days an installation may be silent before it counts as gone. */
-  private static final int PATIENCE = 2;
+  /** The number of days at the end of a period that an installation must miss to count as gone. */
+  private static final int DAYS_UNTIL_GONE = 2;
 
   /**
-   * What a span of days has shown.
+   * The installations that were seen in a span of days.
    *
-   * @param seen installations
-   * @param started those without a node that was up before the ids changed, first seen later than
-   *     on that day; 0 if the span does not begin with that day
-   * @param startedAtOnce the same, first seen on that day
-   * @param gone those that had left when the ids changed again; 0 if the span ends earlier
+   * @param seen all installations that reported
+   * @param started the installations that were started after the ids changed, and first reported
+   *     later than on the day of the change; 0 if the span does not begin with that day
+   * @param startedAtOnce the installations that were started after the ids changed, and reported on
+   *     that very day
+   * @param gone the installations that had left before the ids changed again; 0 if the span ends
+   *     earlier
    */
   record Seen(double seen, double started, double startedAtOnce, double gone) {
 
@@ -71,10 +77,10 @@ final class Presence {
   }
 
   /**
-   * Starts after the first day.
+   * The numbers of server starts after the first day of a period of ids.
    *
-   * @param unknown of installations with an id that was new
-   * @param known of installations that had been seen before
+   * @param unknown starts of installations whose id had not been seen before
+   * @param known restarts of installations that had been seen before
    */
   record Starts(double unknown, double known) {
 
@@ -83,14 +89,17 @@ final class Presence {
     }
   }
 
-  private record SeenInSpan(int span, boolean areTests, Seen seen, Starts starts) {}
+  private record SeenInSpan(int span, boolean areShortLived, Seen seen, Starts starts) {}
 
-  /** The whole period first. */
+  /** The spans that were counted. The first is the whole period. */
   private final List<DaySpan> spans;
 
   private final List<SeenInSpan> rows;
 
-  /** Counts in a period in which ids stay the same, and in some parts of it. */
+  /**
+   * Counts the installations in a period in which ids stay the same, and in the given parts of that
+   * period.
+   */
   Presence(Messages messages, DaySpan ids, List<DaySpan> parts) throws SQLException {
     this.spans = Stream.concat(Stream.of(ids), parts.stream()).distinct().toList();
 
@@ -106,11 +115,15 @@ final class Presence {
     }
     var sql =
         SQL.formatted(
-            ids.bits(ids.from()), ids.last(PATIENCE).bits(ids.from()), String.join(", ", values));
+            ids.bits(ids.from()),
+            ids.last(DAYS_UNTIL_GONE).bits(ids.from()),
+            String.join(", ", values));
     this.rows = messages.ofInstallations(SeenInSpan.class, ids, sql);
   }
 
-  /** A span in which nobody was seen is missing. */
+  /**
+   * Returns the counts of each span. A span in which no installation reported is not in the map.
+   */
   Map<DaySpan, Seen> seen(Population population) {
     return of(population)
         .collect(Collectors.toMap(row -> spans.get(row.span()), SeenInSpan::seen, Seen::plus));
@@ -124,6 +137,6 @@ final class Presence {
   }
 
   private Stream<SeenInSpan> of(Population population) {
-    return rows.stream().filter(row -> population == Population.EVERYBODY || !row.areTests());
+    return rows.stream().filter(row -> population == Population.EVERYBODY || !row.areShortLived());
   }
 }

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures in Prometheus's text format: every number that the page shows for the last day. What
- * the page hides is missing here too.
+ * Writes the figures in Prometheus's text format: every number that the page shows for the last
+ * day. Whatever the page hides is missing here too.
  *
- * <p>Prometheus's own writer sorts the labels and writes {@code 90.0} for 90. That would break the
- * scripts that read figures.txt by the line, so the lines are written here.
+ * <p>Prometheus's own writer sorts the labels and writes {@code 90.0} for 90. That would break
+ * scripts that read figures.txt line by line, so this class writes the lines itself.
  */
 public final class FigureMetrics {
 
@@ -34,7 +34,7 @@ public final class FigureMetrics {
 
   private FigureMetrics() {}
 
-  /** All products. */
+  /** Returns the metrics of all products as one text. */
   public static String text(Figures figures) {
     var lines = new FigureMetrics();
     lines.declare(DAY);
@@ -83,7 +83,10 @@ public final class FigureMetrics {
     return number == Math.rint(number) ? String.valueOf(value.longValue()) : String.valueOf(number);
   }
 
-  /** Escapes what ends a label, so that a value from a message stays text. */
+  /**
+   * Escapes backslashes, quotes and line breaks, so that a value from a message cannot end its
+   * label.
+   */
   private static String escaped(String text) {
     return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }

@@ -1,4 +1,4 @@
-/** The figures for other programs: series of numbers, and metrics for Prometheus. */
+/** Exports the figures as metrics for Prometheus. */
 @NullMarked
 package dev.usagetelemetry.collector.export;
 

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Gathers the metrics and tables of all questions. */
+/**
+ * Converts the figures of all products into Prometheus metrics and into the tables of the command
+ * {@code query}.
+ */
 public final class Exports {
 
   private static final Set<String> WITH_HISTORY =
@@ -56,7 +59,10 @@ public final class Exports {
           .flatMap(List::stream)
           .toList();
 
-  /** The same as on the page, with the same groups hidden. */
+  /**
+   * The tables that {@code query} offers. They have the same figures as the page, with the same
+   * groups hidden.
+   */
   public static final List<Table> TABLES =
       Stream.of(
               List.of(PRODUCTS, CHANGES),

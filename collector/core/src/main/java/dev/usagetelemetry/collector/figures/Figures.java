@@ -24,16 +24,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All figures that are shown, for people and for programs. Each number is a {@link Figure}.
+ * All published figures, from which the page, figures.json, the metrics and the queries are made.
+ * Each number is a {@link Figure}.
  *
- * @param made the day they were made
- * @param threshold how many installations a group needs to be shown
- * @param fleet all products side by side, if everything may be shown
- * @param products those that have, or once had, enough installations
- * @param inventory of these products together; null if there is none
- * @param notes on what is missing from these figures
- * @param services null unless the fleet is one's own
- * @param knowledge for the page and the metrics
+ * @param made the day on which the figures were computed
+ * @param threshold the number of installations that a group needs to be shown
+ * @param fleet a table of all products side by side; null unless nothing is hidden
+ * @param products the products that have, or once had, enough installations
+ * @param inventory the figures of all products together; null if there is no active product
+ * @param notes sentences about data that is missing from these figures
+ * @param services the table of services; null without {@code --own-fleet}
+ * @param knowledge the dates of the advisories and of the support data
  */
 public record Figures(
     LocalDate made,
@@ -44,7 +45,7 @@ public record Figures(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Services services,
     @JsonIgnore Knowledge knowledge) {
-  /** Figures from which nothing is missing. */
+  /** Creates figures without notes, services, advisories or support data. */
   public Figures(
       LocalDate made,
       Threshold threshold,
@@ -55,27 +56,28 @@ public record Figures(
   }
 
   /**
-   * The figures of a product.
+   * The figures of one product. The components are keys of figures.json.
    *
-   * @param day the last one with messages that is over; for the owner of the fleet, today if there
-   *     is no other
-   * @param nodes that reported on that day; null if they are of too few installations
-   * @param tests the short-lived nodes that are set apart from the installations, rounded; 0 if
-   *     they are too few for that
-   * @param headlines what matters most
-   * @param changes since a month before, in words
-   * @param crosses of the fields that the vendor has named
-   * @param uses of each feature that is counted
-   * @param totals of the counts that have a chart
-   * @param versions that are shown, the newest first: the order and the colors of all charts
+   * @param day the last finished day with messages; with {@code --min-group 1}, today if there is
+   *     no other
+   * @param nodes the nodes that reported on that day; null if they belong to too few installations
+   * @param tests the rounded number of short-lived nodes; 0 if they are too few to be shown
+   *     separately
+   * @param headlines the numbers at the top of the page
+   * @param changes sentences about what has changed in the last month
+   * @param crosses the tables of one field by another, for the fields in {@code --cross}
+   * @param uses the use of each feature that is counted
+   * @param totals the sums of the counts that have a chart
+   * @param versions the versions that are shown, the newest first, which sets the order and colors
+   *     of all charts
    * @param sections the heading of each section of a message, by its key
-   * @param tallies of tokens
-   * @param deprecations the most used first
-   * @param exposure null without any advisories
-   * @param counted whether its nodes are servers or starts
+   * @param tallies the fields that count by token
+   * @param deprecations the deprecated features, the most used first
+   * @param exposure who has known vulnerabilities; null if no advisories were given
+   * @param counted whether the nodes are servers or server starts
    * @param today the unfinished day, if the active installations include it
-   * @param trends of Java, flags and tokens
-   * @param statements for the page, also of nobody
+   * @param trends lines over time for the Java versions, flags and tokens
+   * @param statements the risks for the page's first screen, including those that nobody has
    */
   public record ProductFigures(
       String id,
@@ -99,12 +101,10 @@ public record Figures(
       List<Chart> trends,
       @JsonIgnore List<Statement> statements) {
 
-    /** The one with this id. */
     public Optional<Chart> chart(String chartId) {
       return charts.stream().filter(chart -> chart.id().equals(chartId)).findFirst();
     }
 
-    /** The same with other charts. */
     public ProductFigures withCharts(List<Chart> others) {
       return new ProductFigures(
           id,

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Computes the figures from Parquet files, with DuckDB. */
+/** Computes the figures of all products from the stored Parquet files, with DuckDB. */
 public final class FiguresMaker {
 
   private final DataFolder data;
@@ -42,9 +42,9 @@ public final class FiguresMaker {
   /**
    * Computes the figures.
    *
-   * @param files Parquet files of each product
-   * @param today shown only to the owner of the fleet: two pages of an unfinished day may differ by
-   *     one node
+   * @param files the Parquet files of each product
+   * @param today the unfinished day. It is included only with {@code --min-group 1}, because two
+   *     public pages of that day could differ by a single node
    */
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
     var made = new ArrayList<ProductMaker.Made>();
@@ -57,7 +57,8 @@ public final class FiguresMaker {
       gaps.put(product.id(), own);
       DayNotes.damaged(product, own).ifPresent(notes::add);
     }
-    // A product without a readable day has no figures, but its nodes belong to the fleet.
+    // The gaps of all products count for the whole fleet, even if a product has no readable day and
+    // therefore no figures.
     var gapsOfFleet = Gaps.union(gaps.values());
     var services = new ServicesMaker(products, policy, today, gapsOfFleet);
     try (var database = DuckDb.inMemory(data.scratch())) {
@@ -67,7 +68,8 @@ public final class FiguresMaker {
         var days = policy.threshold().hidesNothing() ? all : all.headMap(today, false);
 
         if (product.isPresent() && !days.isEmpty()) {
-          // A product's temporary tables end with its connection.
+          // Each product gets its own connection, because closing it frees that product's temporary
+          // tables.
           try (var connection = database.duplicate();
               var archived =
                   new ArchivedDays(

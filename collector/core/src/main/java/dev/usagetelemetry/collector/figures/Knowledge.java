@@ -9,9 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How new the files are that the verdicts rest on. Each is null if there is no such file.
+ * Says how recent the downloaded data about vulnerabilities and support is. A component is null if
+ * no such file was given.
  *
- * @param support the ends of support
+ * @param support the date of the end-of-support data
  */
 public record Knowledge(@Nullable AsOf advisories, @Nullable AsOf support) {
 
@@ -22,7 +23,10 @@ public record Knowledge(@Nullable AsOf advisories, @Nullable AsOf support) {
         catalog.advisories().asOf().orElse(null), catalog.supportAsOf().orElse(null));
   }
 
-  /** One for each download that is stale. They name no file, since the page may be public. */
+  /**
+   * Returns a note for each download that is out of date. The notes name no file, because the page
+   * may be public.
+   */
   List<Note> notes(LocalDate today) {
     var notes = new ArrayList<Note>();
     if (advisories != null && advisories.isStale(today)) {

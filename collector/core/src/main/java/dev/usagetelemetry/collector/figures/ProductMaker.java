@@ -22,10 +22,10 @@ import dev.usagetelemetry.collector.figures.fields.VersionTallies;
 import dev.usagetelemetry.collector.figures.installations.InstallationCharts;
 import dev.usagetelemetry.collector.figures.installations.InstallationHeadlines;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
-import dev.usagetelemetry.collector.figures.inventory.Answers;
 import dev.usagetelemetry.collector.figures.inventory.Census;
 import dev.usagetelemetry.collector.figures.inventory.FleetRow;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
+import dev.usagetelemetry.collector.figures.inventory.RiskCounter;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
@@ -52,12 +52,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Asks each question about a product, and puts the answers together. */
+/** Computes all figures of one product, by calling the makers of its charts and headlines. */
 final class ProductMaker {
 
   /**
-   * The figures of the product, its part of the inventory if enough installations are active, and
-   * for the owner of the fleet its row there.
+   * The results for one product.
+   *
+   * @param census its contribution to the table of all products, if enough installations are active
+   * @param row its row in the overview of the fleet, only with {@code --min-group 1}
    */
   record Made(ProductFigures figures, Optional<Census> census, Optional<Row> row) {}
 
@@ -96,7 +98,8 @@ final class ProductMaker {
   }
 
   /**
-   * Empty if the product has never had enough installations. One that has lost them keeps its past.
+   * Computes a product's figures, or returns nothing if the product has never had enough
+   * installations to be shown. A product that had enough in the past keeps its history.
    */
   static Optional<Made> make(
       Product product, Messages messages, PublicationPolicy policy, Products products)
@@ -202,7 +205,8 @@ final class ProductMaker {
       }
     }
     var support = new SupportHeadlines(stacks, reporters);
-    // The versions of servers without a profile are of different products.
+    // The agent's generic profiles report many different programs under one id, so their versions
+    // cannot be compared.
     if (product.field("version").isPresent() && !Inventory.UNRECOGNIZED.contains(product.id())) {
       var recency = new VersionHeadlines(versions, stacks, reporters);
       headlines.addAll(recency.headlines());
@@ -226,7 +230,8 @@ final class ProductMaker {
     if (!areEnoughActive()) {
       return new Made(figures, Optional.empty(), Optional.empty());
     }
-    // A product that is back after a pause is among those that report.
+    // If a product reports again today after a long pause, its last finished day is old. Today is
+    // used instead, so that the product counts as reporting.
     var day = active.week().contains(figures.day()) ? figures.day() : active.week().to();
     if (!threshold.hidesNothing()) {
       return new Made(
@@ -235,7 +240,7 @@ final class ProductMaker {
           Optional.empty());
     }
     var census = Census.ofMessages(reporters, day, products, risks);
-    var row = FleetRow.of(census, active.nodes(), messages, new Answers(policy), threshold);
+    var row = FleetRow.of(census, active.nodes(), messages, new RiskCounter(policy), threshold);
     return new Made(figures, Optional.of(census), Optional.of(row));
   }
 

@@ -1,4 +1,4 @@
-/** Makes the headlines and charts of each product from its stored days. */
+/** Computes the headlines and charts of each product from its stored days. */
 @NullMarked
 package dev.usagetelemetry.collector.figures;
 

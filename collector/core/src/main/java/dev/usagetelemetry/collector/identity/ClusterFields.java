@@ -11,16 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a message says about its cluster, as SQL. Each is NULL if the product or the message lacks
- * it.
+ * SQL expressions for what a message says about its cluster. Each is NULL if the product or the
+ * message lacks the field.
  *
- * @param ids the pseudonyms of the whole cluster
- * @param leader the pseudonym of its leader
+ * @param ids the pseudonyms that identify the whole cluster
+ * @param leader the pseudonym of the cluster's leader
  * @param members the list of the pseudonyms in the message's gossip
- * @param memberCount the length of that list, unless it is empty
- * @param size how many nodes the message says there are
- * @param state of the node
- * @param isCoarse whether its numbers may be rounded down; never NULL
+ * @param memberCount the length of that list, or NULL if it is empty
+ * @param size the number of nodes that the message states
+ * @param state the node's role, such as Leader
+ * @param isCoarse whether the message's numbers may be rounded down; never NULL
  */
 record ClusterFields(
     List<String> ids,
@@ -32,9 +32,9 @@ record ClusterFields(
     String isCoarse) {
 
   /**
-   * Finds the fields.
+   * Finds a product's cluster fields among the stored columns.
    *
-   * @param columns of the stored messages; older ones may lack a field of the schema
+   * @param columns the columns of the stored messages; older days may lack a field of the schema
    */
   static ClusterFields of(Product product, Set<String> columns) {
     var stored =
@@ -54,7 +54,7 @@ record ClusterFields(
         : fields.withoutGossip();
   }
 
-  /** The fields of a message that lists no members. */
+  /** Returns a copy whose expressions treat every message as if it listed no cluster members. */
   ClusterFields withoutGossip() {
     return new ClusterFields(ids, leader, "NULL::UUID[]", "NULL::BIGINT", size, state, isCoarse);
   }
@@ -75,31 +75,38 @@ record ClusterFields(
     return field.kind() == kind && field.column().equals(name);
   }
 
-  /** Whether the message has a pseudonym of the whole cluster. */
+  /** Returns an SQL condition that is true if the message has an id of the whole cluster. */
   String hasClusterId() {
     return "(coalesce(%s) IS NOT NULL)".formatted(String.join(", ", ids));
   }
 
-  /** Whether the node is in one of these states; never NULL. */
+  /** Returns an SQL condition that is true if the node has one of these roles. It is never NULL. */
   String isIn(String... states) {
     return Stream.of(states)
         .map(DuckDb::quoteLiteral)
         .collect(Collectors.joining(", ", "coalesce(" + state + " IN (", "), false)"));
   }
 
-  /** Whether the node follows another one. */
+  /**
+   * Returns an SQL condition that is true if the node's role is neither leader nor standalone, such
+   * as follower or client.
+   */
   String follows() {
     return isIn("Follower", "Candidate", "ReadOnlyReplica", "Client");
   }
 
-  /** Whether the message says nothing about the size of its cluster. */
+  /**
+   * Returns an SQL condition that is true if the message says nothing about the size of its
+   * cluster.
+   */
   String hasNoSize() {
     return "(%s IS NULL AND %s IS NULL)".formatted(memberCount, size);
   }
 
   /**
-   * How many nodes the message knows of, at least 1. Gossip may list only some members, and a
-   * stated size may count only those with a vote, so the larger number is the better one.
+   * Returns an SQL expression for the size of the cluster, which is at least 1. Gossip may list
+   * only some members, and a stated size may count only voting members, so the larger number is
+   * used.
    */
   String knownSize() {
     return "greatest(1, %s, %s)".formatted(memberCount, size);

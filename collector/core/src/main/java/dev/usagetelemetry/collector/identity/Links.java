@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.identity;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -10,30 +11,38 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Joins the pseudonyms that belong to one installation. An agent derives all pseudonyms of a
- * message from its cluster's key, so two messages that share any pseudonym are of one cluster. An
- * installation is thus a connected component of the graph whose edges join the pseudonyms of each
- * message. It stays one while it grows, replaces members, or gossips in part.
+ * Finds the pseudonyms that belong to one installation. An agent derives all pseudonyms of a
+ * message from its cluster's key, so two messages that share any pseudonym come from the same
+ * cluster. An installation is therefore a connected component of the graph whose edges join the
+ * pseudonyms of each message. It keeps its identity while it grows, replaces members, or lists only
+ * some of them.
  *
- * <p>The components come from a union-find with path halving over the sorted keys. The least key of
- * a component is its root, so the result does not depend on the order of the messages.
+ * <p>The components come from a union-find with path halving over the sorted keys. The smallest key
+ * of a component is its root, so the result does not depend on the order of the messages.
  */
 public final class Links {
 
-  /** The nodes of a cluster repeat one set of pseudonyms each day, so that set is read once. */
-  private static final String EDGES =
-      """
-      SELECT DISTINCT * FROM (
-        SELECT list_min(keys) AS one, unnest(keys) AS other FROM (
-          SELECT list_transform(
-            list_filter(list_concat(members, [%1$s]), lambda id: id <> '%2$s'),
-            lambda id: %3$s) AS keys
-          FROM (
-            SELECT DISTINCT ON (hash(members, %1$s)) * FROM (
-              SELECT %4$s AS members, CASE WHEN list_contains(members, node) IS NOT TRUE THEN node END AS id0, %5$s
-              FROM %6$s WHERE %7$s))))
-      WHERE one <> other
-      """;
+  /**
+   * Lists the edges of the graph: each pseudonym of a message is joined with the message's smallest
+   * pseudonym. The nodes of a cluster repeat the same set of pseudonyms each day, so each set is
+   * read only once.
+   */
+  private static final SqlTemplate EDGES =
+      new SqlTemplate(
+          """
+          SELECT DISTINCT * FROM (
+            SELECT list_min(keys) AS one, unnest(keys) AS other FROM (
+              SELECT list_transform(
+                list_filter(list_concat(members, [${idColumns}]), lambda id: id <> '${unknownId}'),
+                lambda id: ${keyOfId}) AS keys
+              FROM (
+                SELECT DISTINCT ON (hash(members, ${idColumns})) * FROM (
+                  SELECT ${members} AS members,
+                    CASE WHEN list_contains(members, node) IS NOT TRUE THEN node END AS id0,
+                    ${otherIds}
+                  FROM ${messages} WHERE ${isLinked}))))
+          WHERE one <> other
+          """);
 
   private final long[] keys;
   private final int[] parents;
@@ -54,28 +63,32 @@ public final class Links {
     }
   }
 
-  /** A number of 63 bits that stands for some values, as SQL. */
+  /**
+   * Returns an SQL expression that hashes a comma-separated list of SQL values into a number of 63
+   * bits.
+   */
   public static String key(String values) {
     return "(hash(%s) >> 1)::BIGINT".formatted(values);
   }
 
   /**
-   * A table with the {@link #key} of each pseudonym that is linked to another one in {@code id},
-   * and that of its installation in {@code root}.
+   * Returns a table with a row for each pseudonym that occurs together with another pseudonym. The
+   * column {@code id} has its {@link #key}, and {@code root} has the key of its installation.
    */
   public static Relation of(Relation messages, NodeIdentity identity) throws SQLException {
     var ids = identity.otherIds();
+    var idColumns = IntStream.rangeClosed(0, ids.size()).mapToObj(at -> "id" + at);
+    var otherIds = IntStream.range(0, ids.size()).mapToObj(at -> ids.get(at) + " AS id" + (at + 1));
     var sql =
-        EDGES.formatted(
-            IntStream.rangeClosed(0, ids.size()).mapToObj(at -> "id" + at).collect(joining(", ")),
-            NodeKey.NOBODY,
-            key("id"),
-            identity.members(),
-            IntStream.range(0, ids.size())
-                .mapToObj(at -> ids.get(at) + " AS id" + (at + 1))
-                .collect(joining(", ")),
-            messages,
-            identity.isLinked());
+        EDGES
+            .with("idColumns", idColumns.collect(joining(", ")))
+            .with("unknownId", NodeKey.NOBODY)
+            .with("keyOfId", key("id"))
+            .with("members", identity.members())
+            .with("otherIds", otherIds.collect(joining(", ")))
+            .with("messages", messages)
+            .with("isLinked", identity.isLinked())
+            .sql();
     var edges = LongStream.builder();
     try (var statement = messages.connection().createStatement();
         var rows = statement.executeQuery(sql)) {

@@ -13,10 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the view of stored messages that the rules of this package expect. */
+/**
+ * Creates a view of stored messages that has all columns which the queries about nodes and
+ * installations rely on.
+ */
 public final class MessageView {
 
-  /** A schema from elsewhere may lack a field, and most days lack the columns of the collector. */
+  /**
+   * The columns that are added if they are missing, with their SQL types. A third party's schema
+   * may lack a field, and most days lack the collector's own columns.
+   */
   private static final Map<String, String> NEEDED =
       Map.of(
           "version",
@@ -32,7 +38,10 @@ public final class MessageView {
 
   private MessageView() {}
 
-  /** A view of some files. It has all columns that the queries name, if necessary empty. */
+  /**
+   * Returns a view of the given Parquet files. A required column that the files lack is filled with
+   * NULL.
+   */
   public static Relation of(Connection connection, Product product, List<Path> files)
       throws SQLException {
     var messages = PackedDays.of(connection, product, files);

@@ -10,22 +10,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a single message tells about its installation, as SQL (contributing/decisions/0022). Only
- * the package {@code population} asks here; all figures read its views.
+ * Builds SQL expressions for what a single message reveals about its installation
+ * (contributing/decisions/0022). Only the package {@code population} uses this class, and all
+ * figures read that package's views.
  */
 public final class NodeIdentity {
 
-  /** {@link NodeKey} names a message without an id with a UUID of version 3. */
+  /**
+   * An SQL condition that is true if a message has a node id. For a message without one, {@link
+   * NodeKey} makes up a UUID of version 3.
+   */
   public static final String HAS_ID = "uuid_extract_version(node) <> 3";
 
-  /** The agent writes {@code -8efe-befe-} into the pseudonyms that end with its process. */
+  /**
+   * An SQL condition that is true if the node id changes at each restart. The agent marks such ids
+   * with {@code -8efe-befe-}.
+   */
   private static final String IS_OF_PROCESS =
       "((node::UHUGEINT >> 48) & 4294967295) = " + 0x8efebefeL;
 
   private final ClusterFields fields;
   private final boolean hasLastingIds;
 
-  /** Null if the nodes of a cluster are peers. */
+  /**
+   * How many leaders a cluster has if only leaders count for it; null if all its nodes count
+   * equally.
+   */
   private final @Nullable Leaders leaders;
 
   private NodeIdentity(ClusterFields fields, boolean hasLastingIds, @Nullable Leaders leaders) {
@@ -35,9 +45,9 @@ public final class NodeIdentity {
   }
 
   /**
-   * Finds the rule for a product.
+   * Finds out how a product's nodes form installations.
    *
-   * @param messages some recent ones, with the columns {@code node} and {@code uptime}
+   * @param messages recent messages, with the columns {@code node} and {@code uptime}
    */
   public static NodeIdentity of(Product product, Relation messages) throws SQLException {
     var fields = ClusterFields.of(product, messages.columns());
@@ -48,38 +58,47 @@ public final class NodeIdentity {
     return new NodeIdentity(fields, product.hasNodes() && product.idsOutliveProcess(), leaders);
   }
 
-  /** For a schema that does not say so: whether most followers do not know their cluster's size. */
+  /**
+   * Guesses whether a product has leaders and workers, for a schema that does not say so. That is
+   * assumed if most followers do not know the size of their cluster.
+   */
   private static boolean hasWorkers(Product product, ClusterFields fields, Relation messages)
       throws SQLException {
     if (product.field("cluster", "nodeState").isEmpty()) {
       return false;
     }
-    // A sample is enough, and a million nodes have many days.
+    // A sample is enough, and reading all messages of a large fleet would be slow.
     var sql =
         "SELECT avg(unaware::INTEGER) FROM (SELECT %s AS unaware FROM %s WHERE %s LIMIT 10000)"
             .formatted(fields.hasNoSize(), messages, fields.follows());
     return Rows.real(Rows.of(messages.connection(), sql).get(0).get(0)) > 0.5;
   }
 
-  /** The rule for messages that list no members. Gossip is by far the slowest column to read. */
+  /**
+   * Returns a copy that ignores the members which messages list. Gossip is by far the slowest
+   * column to read.
+   */
   public NodeIdentity withoutGossip() {
     return new NodeIdentity(fields.withoutGossip(), hasLastingIds, leaders);
   }
 
-  /** Whether a schema of the product has ids that outlive a restart. */
+  /** Returns whether any schema of the product has node ids that survive a restart. */
   public boolean hasLastingIds() {
     return hasLastingIds;
   }
 
-  /** Whether each node of a cluster knows its size, and so stands for an equal part of it. */
+  /**
+   * Returns whether each node of a cluster knows the cluster's size, and so counts as an equal
+   * share of it.
+   */
   public boolean hasPeers() {
     return leaders == null;
   }
 
   /**
-   * Whether lasting ids tell the message's installation. They do not for a node that may or may not
-   * be part of an installation that is counted already, such as one of several leaders. It reads no
-   * gossip.
+   * Returns an SQL condition that is true if lasting ids identify the message's installation. It is
+   * false for a node that might belong to an installation that is already counted, such as one of
+   * several leaders. The condition does not read the gossip column.
    */
   public String isLinked() {
     if (!hasLastingIds) {
@@ -95,9 +114,10 @@ public final class NodeIdentity {
   }
 
   /**
-   * Whether a node shows that a cluster exists. Among peers, every node but a client does. A worker
-   * does only if it has its cluster's id, since workers that merely list each other may belong to a
-   * cluster that is counted already.
+   * Returns an SQL condition that is true if this node proves that a cluster exists. Among peers,
+   * that holds for every node except a client. For a worker, it holds only if the worker has its
+   * cluster's id, because workers that merely list each other may belong to a cluster that is
+   * already counted.
    */
   public String standsForCluster() {
     return leaders == null
@@ -105,22 +125,30 @@ public final class NodeIdentity {
         : "(%s > 0 OR %s)".formatted(share().most(), fields.hasClusterId());
   }
 
-  /** The list of the members in the message's gossip. */
+  /** Returns an SQL expression for the list of the members in the message's gossip. */
   String members() {
     return fields.members();
   }
 
-  /** The pseudonyms of the message's cluster and of its leader; each may be NULL. */
+  /**
+   * Returns SQL expressions for the pseudonyms of the message's cluster and of its leader. Each may
+   * be NULL.
+   */
   List<String> otherIds() {
     return Stream.concat(fields.ids().stream(), Stream.of(fields.leader())).toList();
   }
 
-  /** The part of an installation that a node is if nothing links it. */
+  /**
+   * Returns the fraction of an installation that a node counts as if no id links it to other nodes.
+   */
   public Share share() {
     return leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);
   }
 
-  /** How many nodes the installation has; NULL if the node does not know. */
+  /**
+   * Returns an SQL expression for the number of nodes in the installation, which is NULL if the
+   * node does not know it.
+   */
   public String size() {
     var knowsSize =
         leaders == null
@@ -129,7 +157,10 @@ public final class NodeIdentity {
     return "(CASE WHEN %s THEN %s END)".formatted(knowsSize, fields.knownSize());
   }
 
-  /** Whether the numbers of the message may be rounded down; never NULL. */
+  /**
+   * Returns an SQL condition that is true if the message's numbers may be rounded down. It is never
+   * NULL.
+   */
   public String isCoarse() {
     return fields.isCoarse();
   }

@@ -9,17 +9,22 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Names the node that a message is from. A day keeps one message for each name.
+ * Computes the key of the node that sent a message. The store keeps one message for each key and
+ * day.
  *
- * <p>Content is not identity: the strict messages of equal servers are equal. So a message without
- * an id is a node of its own, unless something shows that it is another attempt at the same one.
+ * <p>Equal content does not mean the same node, because identical servers in strict privacy mode
+ * send identical messages. So a message without an id counts as a node of its own, unless something
+ * shows that it is a retry.
  */
 public final class NodeKey {
 
-  /** The id in a message whose server does not know its own. */
+  /** The placeholder id that a message has if its server does not know the real id. */
   static final UUID NOBODY = new UUID(0, 0);
 
-  /** An exact uptime ends in ten-millionths of a second. */
+  /**
+   * Matches the fraction of a second in an uptime. An uptime that was not rounded has seven decimal
+   * places, which makes its message unique.
+   */
   private static final Pattern FRACTION = Pattern.compile(":\\d\\d\\.\\d");
 
   private static final Pattern ID =
@@ -28,20 +33,21 @@ public final class NodeKey {
   private NodeKey() {}
 
   /**
-   * The node's pseudonym, or else a UUID of version 3.
+   * Returns the node's pseudonym, or a made-up UUID of version 3 if the message has none.
    *
    * @param text the message as it is stored
-   * @param attempts what the sender repeats in each attempt at this message; null if nothing
+   * @param attempts a key that the sender repeats in each retry of this message, or null
    */
   public static UUID of(Product product, JsonNode message, String text, @Nullable String attempts) {
     var id = product.hasNodes() ? message.path("cluster").path("nodeId").asString("") : "";
-    // Another release may have a field of another type under this name.
+    // Another release of the product may have a field of another type under the name nodeId.
     if (ID.matcher(id).matches() && !NOBODY.equals(UUID.fromString(id))) {
       return UUID.fromString(id);
     } else if (attempts != null) {
       return digest(attempts + "\n" + text);
     }
-    // Older agents send no key. Equal servers are common, and an answer that got lost is rare.
+    // Older agents send no retry key. Identical servers are common and retries are rare, so equal
+    // messages count as different nodes unless their content is unique.
     return digest(isUnique(message) ? text : UUID.randomUUID().toString());
   }
 

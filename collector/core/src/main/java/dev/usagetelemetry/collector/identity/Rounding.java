@@ -1,6 +1,9 @@
 package dev.usagetelemetry.collector.identity;
 
-/** What a coarse message has rounded away, as SQL. */
+/**
+ * Builds SQL expressions for the highest true value behind a count that an agent has rounded down
+ * for privacy.
+ */
 public final class Rounding {
 
   private static final String STEP_END =
@@ -11,12 +14,18 @@ public final class Rounding {
 
   private Rounding() {}
 
-  /** The highest count that a message may have meant, if a condition says that it is coarse. */
+  /**
+   * Returns an SQL expression for the highest value that a count may represent. That is the count
+   * itself unless the condition {@code isCoarse} is true.
+   */
   public static String highest(String count, String isCoarse) {
     return "(CASE WHEN %s THEN %s ELSE %s END)".formatted(isCoarse, stepEnd(count), count);
   }
 
-  /** The highest number that is rounded down to this one: 1, 2, 5, 10, 20 and so on. */
+  /**
+   * Returns an SQL expression for the highest number that is rounded down to this count. The steps
+   * are 1, 2, 5, 10, 20 and so on, so 20 gives 49.
+   */
   static String stepEnd(String count) {
     return STEP_END.formatted(count);
   }

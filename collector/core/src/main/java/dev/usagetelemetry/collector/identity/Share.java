@@ -3,18 +3,23 @@ package dev.usagetelemetry.collector.identity;
 import dev.usagetelemetry.collector.schema.Leaders;
 
 /**
- * The part of an installation that a node is, as SQL: the sum over nodes is a number of
- * installations. The two differ where the message cannot tell.
+ * SQL expressions for the fraction of an installation that a node counts as, so that their sum over
+ * nodes is a number of installations. The lower and the upper bound differ if the message does not
+ * reveal enough.
  */
 public record Share(String least, String most) {
 
   /**
-   * The most leaders that a cluster is taken to have if they do not name it. Without any limit, a
-   * fleet of any size could be one installation, and would get no page for others.
+   * The largest number of leaders that a cluster is assumed to have if its leaders send no cluster
+   * id. Without a limit, a fleet of any size could be one installation, and would never be large
+   * enough for a public page.
    */
-  private static final int MOST_LEADERS = 100;
+  private static final int MAX_LEADERS = 100;
 
-  /** Peers share their installation equally. The size counts neither clients nor observers. */
+  /**
+   * Divides an installation equally among its peers. Clients and observers get no share, because
+   * the cluster's size does not include them.
+   */
   static Share ofPeers(ClusterFields fields) {
     var isOutside =
         "%s OR (%s AND %s IS NULL) OR (%s AND %s)"
@@ -33,14 +38,15 @@ public record Share(String least, String most) {
   }
 
   /**
-   * The leader stands for its installation, and a worker is none. A client, or a node without a
-   * role, may belong to a cluster that is counted already. So may one of several leaders.
+   * Counts a leader as its whole installation, and a worker as nothing. A client, a node without a
+   * role, or one of several leaders may belong to a cluster that is already counted, so their
+   * bounds differ.
    */
   static Share ofLeaders(ClusterFields fields, Leaders leaders) {
     var isOnly = leaders == Leaders.ONE ? "true" : fields.hasClusterId();
     return new Share(
         "(CASE WHEN %s THEN 1 WHEN %s THEN if(%s, 1, 1 / %s) ELSE 0 END)"
-            .formatted(fields.isIn("Single"), fields.isIn("Leader"), isOnly, MOST_LEADERS),
+            .formatted(fields.isIn("Single"), fields.isIn("Leader"), isOnly, MAX_LEADERS),
         "(%s IS NULL OR %s)::INTEGER"
             .formatted(fields.state(), fields.isIn("Single", "Leader", "Client", "Unknown")));
   }

@@ -1,4 +1,7 @@
-/** Who is who: which messages are of one node, and which nodes are of one installation. */
+/**
+ * Works out which messages come from the same node, and which nodes belong to the same
+ * installation.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.identity;
 

@@ -10,17 +10,23 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The advisories of all services. The page lists each advisory once, and a row refers to its
- * advisories by their numbers, so the page does not grow with services times advisories.
+ * Numbers the advisories of all services. The page lists each advisory once, and a service's row
+ * refers to its advisories by number, so the page does not grow with services times advisories.
  */
 final class AdvisoryList {
 
-  /** By identity, since services share the objects, and the hash of one covers all its ranges. */
+  /**
+   * Each advisory's number. The map compares by identity, because services share the same objects,
+   * and hashing an advisory with all its version ranges is slow.
+   */
   private final IdentityHashMap<Advisory, Integer> numbersOfAdvisories = new IdentityHashMap<>();
 
   private final Map<String, Integer> numbersOfLines = new LinkedHashMap<>();
 
-  /** Adds the advisories that are new, and returns the numbers of all, separated by spaces. */
+  /**
+   * Registers any new advisories, and returns the numbers of all given advisories, separated by
+   * spaces.
+   */
   String add(List<Advisory> advisories) {
     return advisories.stream()
         .map(each -> numbersOfAdvisories.computeIfAbsent(each, this::number).toString())
@@ -36,7 +42,10 @@ final class AdvisoryList {
     return List.copyOf(numbersOfLines.keySet());
   }
 
-  /** A line has all ids, so that a search for any of them finds the row. */
+  /**
+   * Describes an advisory in one line. The line has all its aliases, so that a search for any of
+   * them finds the services.
+   */
   private static String line(Advisory advisory) {
     var ids = Stream.concat(Stream.of(advisory.id()), advisory.aliases().stream());
     var artifacts = String.join(" ", advisory.artifacts());

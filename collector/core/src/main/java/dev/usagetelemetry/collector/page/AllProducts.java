@@ -6,8 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
-import dev.usagetelemetry.collector.figures.inventory.Inventory.Answer;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.RiskCounts;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.LocalDate;
@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code inventory.html} shows: what runs in the whole fleet, and what needs attention. */
+/**
+ * The view model of {@code inventory.html}, the section "All products": what runs in the whole
+ * fleet, and what needs attention.
+ */
 record AllProducts(Figures figures, Inventory inventory) {
 
-  /** A number at the top. */
-  record Top(Answer answer) {
+  /** A tile at the top of the section, with the number of nodes that have one risk. */
+  record Top(RiskCounts answer) {
 
     String words() {
       return switch (answer.question()) {
@@ -33,7 +36,9 @@ record AllProducts(Figures figures, Inventory inventory) {
     }
   }
 
-  /** What {@code cell.html} shows. */
+  /**
+   * The view model of {@code cell.html}: a table cell that may be styled as unknown or alarming.
+   */
   record Cell(String text, boolean isUnknown, boolean isAlarming) {
 
     static Cell of(@Nullable String value) {
@@ -50,7 +55,11 @@ record AllProducts(Figures figures, Inventory inventory) {
     }
   }
 
-  /** A version of a server, or of a component with the name of the product around it. */
+  /**
+   * A row of the table of versions.
+   *
+   * @param around for a component, the name of the product that contains it; otherwise empty
+   */
   record Line(Item item, String around) {
 
     boolean isUnrecognized() {
@@ -77,7 +86,10 @@ record AllProducts(Figures figures, Inventory inventory) {
 
   record JavaLine(Cell version, Figure nodes, Figure percent, Cell support) {}
 
-  /** Null for a vendor with one product, whose own section says it all. */
+  /**
+   * Returns the view model, or null if the page needs no such section. A public page with a single
+   * product does not, because that product's own section says the same.
+   */
   static @Nullable AllProducts of(Figures figures) {
     var inventory = figures.inventory();
     return inventory == null
@@ -94,7 +106,10 @@ record AllProducts(Figures figures, Inventory inventory) {
     return requireNonNull(inventory.unrecognized()).percentOf(inventory.nodes());
   }
 
-  /** It comes before all others. Null without advisories. */
+  /**
+   * Returns the tile for known vulnerabilities, which the page shows first, or null if the
+   * collector has no advisories.
+   */
   @Nullable Top exposed() {
     return inventory.answers().stream()
         .filter(answer -> answer.question() == Inventory.Question.EXPOSED)
@@ -127,7 +142,10 @@ record AllProducts(Figures figures, Inventory inventory) {
         .toList();
   }
 
-  /** Returns whether a table misses the total, since a chart of a product hides a small group. */
+  /**
+   * Returns whether the table of versions or of Java releases does not add up to the total, which
+   * happens if a product's chart hides a small group.
+   */
   boolean isApproximate() {
     var byVersion = inventory.versions().stream().filter(item -> item.inside() == null);
     return Stream.of(

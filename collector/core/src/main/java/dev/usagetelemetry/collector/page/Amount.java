@@ -8,15 +8,18 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A share as people read it, with its unit: "12% of installations", "3 of 7 installations", or
- * "fewer than 20 installations".
+ * A share as text, with its unit: "12% of installations", "3 of 7 installations", or "fewer than 20
+ * installations".
  */
 record Amount(String number, String unit) {
 
-  /** Below this total, one point is less than one installation, so counts say more. */
-  private static final int FEW = 100;
+  /**
+   * Below this total, a share is written as a count such as "3 of 7", because one percentage point
+   * is less than one installation.
+   */
+  private static final int MIN_TOTAL_FOR_PERCENT = 100;
 
-  /** Writes the shares of one product. */
+  /** Formats the shares of one product as text. */
   record Format(Threshold threshold, Counted counted) {
 
     static Format of(Figures figures, Figures.ProductFigures product) {
@@ -24,13 +27,17 @@ record Amount(String number, String unit) {
     }
 
     /**
-     * Whether shares of a total are written as counts. Rounded counts would be too rough for it.
+     * Returns whether shares of this total are written as counts instead of percentages. That
+     * requires exact counts, so it never applies to a public page.
      */
     boolean isFew(Figure total) {
-      return threshold.hidesNothing() && total.number().longValue() < FEW;
+      return threshold.hidesNothing() && total.number().longValue() < MIN_TOTAL_FOR_PERCENT;
     }
 
-    /** The word for "installations" or "nodes". */
+    /**
+     * Returns the noun for what is counted. It is "starts" instead of "nodes" if the product's
+     * servers have no lasting ids.
+     */
     String unit(String among) {
       return among.equals("nodes") && counted == Counted.STARTS ? "starts" : among;
     }
@@ -54,7 +61,7 @@ record Amount(String number, String unit) {
     }
   }
 
-  /** The word for one of "installations", "nodes" or "starts". */
+  /** Returns the singular of "installations", "nodes" or "starts". */
   static String singular(String unit) {
     return unit.substring(0, unit.length() - 1);
   }

@@ -11,9 +11,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code attention.html} shows: what a vendor should act on, the most urgent first.
+ * The view model of {@code attention.html}, the box "Needs attention": what a vendor should act on,
+ * the most urgent first.
  *
- * @param isStale whether a download is, so that no all-clear is green
+ * @param isStale whether the downloaded advisories or support dates are out of date, in which case
+ *     good news is not shown in green
  */
 record Attention(
     ProductFigures product,
@@ -24,14 +26,17 @@ record Attention(
   static final String OUTSIDE_THE_TOTAL =
       "The total counts only some of the week's short-lived installations";
 
-  /** More would push the rest off the first screen. */
-  private static final int MOST_FEATURES = 2;
+  /**
+   * The largest number of deprecated features that the box lists. More would push the other lines
+   * off the first screen.
+   */
+  private static final int MAX_FEATURES = 2;
 
   /**
-   * One line.
+   * One line of the box.
    *
-   * @param about for programs that read the page
-   * @param figure the name of the figure that tells more
+   * @param about identifies the line's subject, for programs that read the page
+   * @param figure the name of the chart or table to which the line links
    */
   record Item(
       String about, Tone tone, Amount amount, String predicate, String detail, String figure) {}
@@ -44,9 +49,9 @@ record Attention(
       add(Kind.LOSING_SUPPORT, Tone.WARNING, "", "version", items);
     }
     var inUse =
-        features.stream().filter(each -> each.verdict() == CanWeRemoveIt.Verdict.IN_USE).toList();
-    for (var at = 0; at < Math.min(MOST_FEATURES, inUse.size()); at++) {
-      var more = at == MOST_FEATURES - 1 ? inUse.size() - MOST_FEATURES : 0;
+        features.stream().filter(each -> each.verdict() == CanWeRemoveIt.UseStatus.IN_USE).toList();
+    for (var at = 0; at < Math.min(MAX_FEATURES, inUse.size()); at++) {
+      var more = at == MAX_FEATURES - 1 ? inUse.size() - MAX_FEATURES : 0;
       items.add(
           new Item(
               "deprecated",
@@ -96,7 +101,10 @@ record Attention(
     return format.of(statement.share(), statement.among());
   }
 
-  /** An advisory of too few installations is not listed, but its severity is. */
+  /**
+   * Returns the sentence about the worst listed advisory. An advisory that affects too few
+   * installations is not listed, so the sentence also says if a worse severity occurs.
+   */
   private String worstAdvisory() {
     var severity =
         exposure().stream()
@@ -132,14 +140,14 @@ record Attention(
     return Optional.ofNullable(product.exposure());
   }
 
-  /** Whether the end of support is known for anybody. */
+  /** Returns whether the end of support is known for at least one installation. */
   private boolean hasDates() {
     return statement(Kind.SUPPORT_UNKNOWN)
         .filter(each -> !each.share().total().equals(each.share().count()))
         .isPresent();
   }
 
-  /** What was looked for, and is true of nobody. */
+  /** Returns a sentence for each risk that was checked and that certainly no installation has. */
   List<String> allClear() {
     var clear = new ArrayList<String>();
     if (isAllClear(Kind.EXPOSED)) {
@@ -153,7 +161,11 @@ record Attention(
     return clear;
   }
 
-  /** An all-clear must not contradict the line about the installations outside the total. */
+  /**
+   * Returns the noun for a sentence that says no installation has a risk. It is "active
+   * installation" if some installation outside the total has that risk, so that the two lines do
+   * not contradict each other.
+   */
   private String subject(Kind kind) {
     return statement(kind).flatMap(Statement::uncounted).isPresent()
         ? "active installation"
@@ -164,7 +176,10 @@ record Attention(
     return statement(kind).filter(each -> each.survey().isAllClear()).isPresent();
   }
 
-  /** What nobody has looked at, so that an empty list is no all-clear. Null if there is nothing. */
+  /**
+   * Names the risks for which the collector has no data, so that an empty list is not mistaken for
+   * good news. Returns null if all risks were checked.
+   */
   @Nullable String notChecked() {
     if (exposure().isPresent()) {
       return hasDates() ? null : "ends of support";

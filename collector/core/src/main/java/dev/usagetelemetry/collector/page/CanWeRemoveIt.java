@@ -12,18 +12,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code deprecations.html} shows. It says what was seen and who was not, and gives no
- * assurance: those who opt out may be just the ones who need a feature.
+ * The view model of {@code deprecations.html}, the section "Can we remove it?". The section says
+ * which use was seen and who could not report it. It promises nothing, because those who opt out
+ * may be the very ones who need a feature.
  */
 record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, PageNotes pageNotes) {
 
-  /** Of its figure, in links. */
+  /** The name by which links refer to this section of the page. */
   static final String NAME = "can-we-remove-it";
 
-  /** With less of the time counted, "no use" says so little that the page adds the percentage. */
+  /**
+   * If uses were counted for less than this percentage of the time, "no use seen" means little, and
+   * the page adds the percentage.
+   */
   private static final int WELL_COUNTED = 90;
 
-  enum Verdict {
+  enum UseStatus {
     IN_USE("In use", Tone.BAD),
     USED_EARLIER("Used earlier", Tone.WARNING),
     NO_USE_SEEN("No use seen", Tone.CLEAR),
@@ -32,16 +36,16 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     final String words;
     final Tone tone;
 
-    Verdict(String words, Tone tone) {
+    UseStatus(String words, Tone tone) {
       this.words = words;
       this.tone = tone;
     }
   }
 
-  /** A week in the trend of a feature; its height is in percent of the highest. */
+  /** One week's bar in the trend of a feature. Its height is a percentage of the highest bar. */
   record Bar(Week week, String amount, long height) {}
 
-  /** The users in 7, 30 or 90 days. */
+  /** Formats a feature's users in the last 7, 30 or 90 days. */
   record Period(Window window) {
 
     long days() {
@@ -72,23 +76,23 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
   }
 
-  /** One feature. */
+  /** The view model of one deprecated feature. */
   record Entry(DeprecatedFeature feature, Amount.Format format, List<String> notes) {
 
     Week lately() {
       return feature.lately();
     }
 
-    Verdict verdict() {
+    UseStatus verdict() {
       var survey = lately().survey();
       if (feature.uncounted() != null || (survey != null && survey.yes().isSomebody())) {
-        return Verdict.IN_USE;
+        return UseStatus.IN_USE;
       } else if (feature.lastUse() != null) {
-        return isUnused(lately()) ? Verdict.USED_EARLIER : Verdict.UNKNOWN;
+        return isUnused(lately()) ? UseStatus.USED_EARLIER : UseStatus.UNKNOWN;
       }
       return feature.periods().stream().map(Window::use).allMatch(Entry::isUnused)
-          ? Verdict.NO_USE_SEEN
-          : Verdict.UNKNOWN;
+          ? UseStatus.NO_USE_SEEN
+          : UseStatus.UNKNOWN;
     }
 
     private static boolean isUnused(Week days) {
@@ -96,7 +100,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return survey != null && survey.isAllClear();
     }
 
-    /** It names its total if that is not the page's. */
+    /**
+     * Returns the feature's users of the last 7 days as text. If not all installations report the
+     * feature, the text names how many do.
+     */
     Amount amount() {
       var uncounted = feature.uncounted();
       if (uncounted != null) {
@@ -116,7 +123,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return survey == null ? new Amount("unknown", "") : format.of(survey.yes(), feature.among());
     }
 
-    /** The number beside the verdict, or why there is none. */
+    /**
+     * Returns the text next to the verdict: the users, the last use, or the reason why there is no
+     * number.
+     */
     String number() {
       var unit = format.unit(feature.among());
       return switch (verdict()) {
@@ -137,24 +147,33 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
           : "none of %s %s".formatted(reporting, unit);
     }
 
-    /** Without ids, each day shows other users of a rare feature, and only one day's count. */
+    /**
+     * Returns whether the number of users is only a lower bound. Without ids, the users of
+     * different days cannot be added, so only the busiest day counts.
+     */
     private boolean isLowerBound() {
       return format.counted() == Counted.STARTS
           && periods().get(0).isLowerBound()
           && lately().users() != null;
     }
 
-    /** Null unless it weakens the verdict. */
+    /**
+     * Returns the percentage of the time in which uses were counted, if it is low enough to weaken
+     * the verdict. Otherwise returns null.
+     */
     @Nullable Figure timeCounted() {
       var percent = feature.periods().get(0).timeCounted();
-      return verdict() != Verdict.IN_USE
+      return verdict() != UseStatus.IN_USE
               && percent != null
               && percent.number().longValue() < WELL_COUNTED
           ? percent
           : null;
     }
 
-    /** Its name, when it goes, and why its total may be less than the page's. */
+    /**
+     * Returns the feature's line for the box "Needs attention": its name, the version that removes
+     * it, and why its total may differ from the page's.
+     */
     String summary() {
       return feature.title()
           + (feature.removal().isEmpty() ? "" : ", to be removed in " + feature.removal())
@@ -168,7 +187,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return reporting != null && format.isFew(reporting) && !notCounted().isEmpty();
     }
 
-    /** Only those that differ, while few days are stored. */
+    /**
+     * Returns the periods of 7, 30 and 90 days. While only a few days are stored, periods that
+     * cover the same days are listed once.
+     */
     List<Period> periods() {
       var periods = new TreeMap<Long, Period>();
       feature.periods().stream()
@@ -177,7 +199,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return List.copyOf(periods.values());
     }
 
-    /** Empty if no stored message shows a use. */
+    /**
+     * Returns when the feature was last used, such as "on 2026-11-27", or an empty string if no
+     * stored message shows a use.
+     */
     String lastUse() {
       var last = feature.lastUse();
       if (last == null) {
@@ -186,15 +211,19 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return (last.since().equals(last.until()) ? "on " : "in the week until ") + last.until();
     }
 
-    /** Those whose messages lack its field; empty if there are none. */
+    /**
+     * Returns the number of installations whose messages lack the feature's field: an empty string
+     * for none, and "some" if the number is hidden.
+     */
     String notCounted() {
       var others = lately().notReporting();
       return others == null ? "some" : others.isZero() ? "" : others.toString();
     }
 
     /**
-     * Returns the bars, the oldest first; none if only the last week is known, or no week has a
-     * share. A week is drawn as high as the week after it if rounding may explain the difference.
+     * Returns the weekly bars, the oldest first. There are none if only the last week is known, or
+     * if no week has a share. A week is drawn as high as the following week if rounding may explain
+     * their difference.
      */
     List<Bar> bars() {
       var levels = new ArrayList<Week>();
@@ -229,7 +258,10 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
           && first.yes().differsFrom(second.yes(), format.threshold());
     }
 
-    /** Compares the first week of the trend with the last; empty unless they clearly differ. */
+    /**
+     * Returns a phrase such as "A week earlier: 16%" about the first week of the trend, or an empty
+     * string unless that week clearly differs from the last.
+     */
     String earlier() {
       var bars = bars();
       var first = bars.get(0).week();
@@ -251,7 +283,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
   private static double percent(Week week) {
     var percent = week.percent();
     var atMost = week.percentAtMost();
-    // A range is drawn at its middle, since its lower end would look like a fall.
+    // A range is drawn at its midpoint, because its lower end would look like a drop.
     return percent == null
         ? 0
         : (percent.number().doubleValue()

@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code chart.html} and {@code table.html} show.
+ * The view model of {@code chart.html} and {@code table.html}.
  *
- * @param tally if the chart is that of one
- * @param overTime the uses of its tokens
- * @param base of its bars; null for any other chart
+ * @param tally the field that counts by token, if the chart shows such a field
+ * @param overTime the chart of that field's uses per day
+ * @param base what the bars are shares of; null unless this is a bar chart
  */
 record ChartView(
     Chart chart,
@@ -24,18 +24,21 @@ record ChartView(
     @Nullable Base base,
     List<String> notes) {
 
-  /** A line with fewer points does not need the whole width. */
-  private static final int FEW = 14;
+  /** A line chart with fewer points than this does not need the page's whole width. */
+  private static final int MIN_POINTS_FOR_FULL_WIDTH = 14;
 
-  /** A bar's installations may be rounded by half a smallest group, which is 5% of ten groups. */
+  /**
+   * Bars are drawn as shares of installations only if the total is at least this many times the
+   * minimum group size. A bar may be rounded by half that size, which is then at most 5 points.
+   */
   private static final int GROUPS_FOR_ROUNDING = 10;
 
   record Line(List<String> cells) {}
 
   /**
-   * What the bars of a chart are shares of.
+   * The whole of which a chart's bars are shares.
    *
-   * @param installations their total; null if the bars are nodes
+   * @param installations the total of installations; null if the bars count nodes
    */
   record Base(String unit, @Nullable Figure installations) {}
 
@@ -69,7 +72,10 @@ record ChartView(
         : null;
   }
 
-  /** Whether each bar has a number of installations that gives a share within 5 points. */
+  /**
+   * Returns whether the bars can be drawn as shares of installations. For that, each bar needs a
+   * number of installations whose share is accurate to 5 points.
+   */
   private static boolean hasInstallations(Chart chart, Figure total, Threshold threshold) {
     var counts = chart.installations();
     var nodes = chart.rows().stream().map(row -> row.figure(1)).toList();
@@ -83,7 +89,10 @@ record ChartView(
         || counts.equals(nodes);
   }
 
-  /** Returns whether the bars are installations, and add up to visibly more than all of them. */
+  /**
+   * Returns whether the bars count installations and add up to more than 101%, because clusters
+   * with differing nodes are in several bars.
+   */
   boolean overlaps() {
     var total = base == null ? null : base.installations();
     var sum =
@@ -94,16 +103,19 @@ record ChartView(
     return total != null && 100 * sum > 101 * total.number().longValue();
   }
 
-  /** Its class in the style sheet. */
+  /** Returns the CSS class that sets the chart's width and layout. */
   String layout() {
     if (tally != null || chart.hasUses()) {
       return "tally";
     }
     var isBars = chart.kind() == Chart.Kind.BARS || chart.kind() == Chart.Kind.SHARES;
-    return isBars || chart.rows().size() < FEW ? "narrow" : "wide";
+    return isBars || chart.rows().size() < MIN_POINTS_FOR_FULL_WIDTH ? "narrow" : "wide";
   }
 
-  /** The bars may then be shares of installations, while the table's percentage is of nodes. */
+  /**
+   * Returns whether the chart's table has a column of installations. The bars may then be shares of
+   * installations, while the table's percentage is of nodes.
+   */
   boolean hasInstallationsColumn() {
     return !chart.installations().isEmpty();
   }

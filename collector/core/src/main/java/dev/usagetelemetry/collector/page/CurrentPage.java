@@ -21,25 +21,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the current page on request, and reuses it for twenty times as long as a page takes to
- * make. So readers cannot keep the machine busy. Once there is a page, only the reader who asks for
- * a new one waits, for a moment at most, and only if pages are usually made that fast.
+ * Renders the page on request, and caches it for twenty times as long as rendering takes, so that
+ * readers cannot keep the machine busy. Once a page exists, only the request that triggers a new
+ * rendering waits, for two seconds at most, and only if rendering is usually that fast.
  */
 public final class CurrentPage {
 
   private static final Logger LOG = LoggerFactory.getLogger(CurrentPage.class);
-  private static final int RATIO = 20;
-  private static final Duration SHORTEST = Duration.ofSeconds(2);
+  private static final int CACHE_TIME_FACTOR = 20;
+  private static final Duration MIN_CACHE_TIME = Duration.ofSeconds(2);
 
-  private static final Duration MOMENT = Duration.ofSeconds(2);
-  private static final Duration BETWEEN_RENEWALS = Duration.ofHours(1);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+  private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
 
   /**
-   * A page in all its forms.
+   * A rendered page as HTML, JSON and metrics.
    *
-   * @param note says why there is no newer one; empty unless making one has failed
-   * @param from and {@code until} are the times between which it is reused. A clock may also jump
-   *     back
+   * @param note HTML that says why there is no newer page; empty unless rendering has failed
+   * @param from the start of the period in which the page is reused, which is checked because a
+   *     clock may jump back
+   * @param until the end of that period
    */
   private record Made(
       String plainHtml, String json, String metrics, String note, Instant from, Instant until) {
@@ -54,14 +55,14 @@ public final class CurrentPage {
     }
   }
 
-  /** A failure whose cause readers may know. */
+  /** A failure to render the page, with a reason that is safe to show to any reader. */
   public static final class Explained extends Exception {
     private final String forReaders;
 
     /**
-     * The log gets the message of the cause.
+     * Wraps a failure. The cause's own message goes only to the log.
      *
-     * @param forReaders a constant without markup, since it becomes a part of the page
+     * @param forReaders a constant text without markup, because it is inserted into the page
      */
     public Explained(String forReaders, Exception cause) {
       super(cause.getMessage(), cause);
@@ -79,9 +80,9 @@ public final class CurrentPage {
   private volatile boolean hasFailed;
 
   /**
-   * Makes nothing yet.
+   * Creates the cache. The first page is rendered on the first request.
    *
-   * @param executor runs the maker, on one thread
+   * @param executor runs {@code maker}, and must have a single thread
    */
   public CurrentPage(Callable<Figures> maker, Executor executor, Clock clock) {
     this.maker = maker;
@@ -89,13 +90,19 @@ public final class CurrentPage {
     this.clock = clock;
   }
 
-  /** Renews the page every hour, so that a reader who does not wait never gets an old one. */
+  /**
+   * Schedules a new rendering every hour, so that a reader who gets the cached page never gets a
+   * very old one.
+   */
   public void renewOn(ScheduledExecutorService timer) {
-    var minutes = BETWEEN_RENEWALS.toMinutes();
+    var minutes = RENEWAL_INTERVAL.toMinutes();
     var unused = timer.scheduleWithFixedDelay(this::renew, minutes, minutes, TimeUnit.MINUTES);
   }
 
-  /** Makes none for a collector whose page nobody reads. */
+  /**
+   * Renders the page again if it has expired. If nobody has ever requested the page, nothing is
+   * rendered.
+   */
   synchronized void renew() {
     if (last != null) {
       var unused = current();
@@ -103,8 +110,8 @@ public final class CurrentPage {
   }
 
   /**
-   * Makes the page anew, since what it is made from has changed. One that is being made may lack
-   * that, so this comes after it.
+   * Renders the page again because its inputs have changed. A rendering that is under way may have
+   * missed the change, so this is queued behind it.
    */
   public void outdate() {
     executor.execute(this::expire);
@@ -117,22 +124,25 @@ public final class CurrentPage {
     renew();
   }
 
-  /** The page for people. */
+  /** Returns the current page as HTML. */
   public CompletionStage<String> html() {
     return current().thenApply(Made::html);
   }
 
-  /** The figures for programs. */
+  /** Returns the current figures as JSON. */
   public CompletionStage<String> json() {
     return current().thenApply(Made::json);
   }
 
-  /** The figures for Prometheus. */
+  /** Returns the current figures in Prometheus's text format. */
   public CompletionStage<String> metrics() {
     return current().thenApply(Made::metrics);
   }
 
-  /** The figures for Prometheus that were made last; empty before the first ones. */
+  /**
+   * Returns the metrics of the last rendered page without starting a new rendering, or nothing
+   * before the first page.
+   */
   public synchronized Optional<String> lastMetrics() {
     return Optional.ofNullable(last).map(Made::metrics);
   }
@@ -153,9 +163,9 @@ public final class CurrentPage {
     if (before == null) {
       return made;
     }
-    return usual.compareTo(MOMENT) > 0
+    return usual.compareTo(MAX_WAIT) > 0
         ? CompletableFuture.completedFuture(before)
-        : made.copy().completeOnTimeout(before, MOMENT.toMillis(), TimeUnit.MILLISECONDS);
+        : made.copy().completeOnTimeout(before, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void make(CompletableFuture<Made> to) {
@@ -188,7 +198,10 @@ public final class CurrentPage {
     }
   }
 
-  /** An old page is better than none, if it says that it is old. */
+  /**
+   * Returns the last page with a note that it is out of date, which is better than an error.
+   * Returns null if no page was ever rendered.
+   */
   private synchronized @Nullable Made keepLast(Throwable failure) {
     var note =
         "<p role=\"note\"><b>Note:</b> This page is out of date. A new one cannot be made: %s.</p>"
@@ -197,7 +210,7 @@ public final class CurrentPage {
     return last == null ? null : last.reused(note, now, now.plus(reuse(tookBefore)));
   }
 
-  /** Why a page could not be made, in words that anybody may read. */
+  /** Returns why a page could not be rendered, in words that are safe to show to any reader. */
   public static String cause(Throwable failure) {
     var own = failure instanceof CompletionException ? failure.getCause() : failure;
     return own instanceof Explained explained
@@ -205,19 +218,20 @@ public final class CurrentPage {
         : "the log of the collector has the cause";
   }
 
-  /** Whether the last attempt at a page has failed. */
+  /** Returns whether the last attempt to render the page has failed. */
   public boolean hasFailed() {
     return hasFailed;
   }
 
   /**
-   * The shorter of two times counts: the first page, and the first one with data, mostly load
-   * classes, and would hide the servers of a trial for minutes.
+   * Returns how long a page is cached, based on the faster of the last two renderings. The first
+   * rendering, and the first with data, mostly load classes. Going by them would hide the servers
+   * of a trial for minutes.
    */
   private synchronized Duration reuse(Duration took) {
     usual = Collections.min(List.of(took, tookBefore));
     tookBefore = took;
-    return Collections.max(List.of(usual.multipliedBy(RATIO), SHORTEST));
+    return Collections.max(List.of(usual.multipliedBy(CACHE_TIME_FACTOR), MIN_CACHE_TIME));
   }
 
   private synchronized void finish(@Nullable Made made) {

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes the dictionary of a product as a page: every field that is stored, and its meaning. */
+/** Renders a product's page "What we collect", which lists every stored field with its meaning. */
 public final class DictionaryPage {
 
   record Entry(String key, String value, String about) {}
 
-  /** The agent adds these fields to every profile, and its schemas do not describe them. */
+  /**
+   * Descriptions of the fields that the agent adds to every profile, because the schemas do not
+   * describe them.
+   */
   private static final Map<String, String> COMMON_FIELDS =
       Map.of(
           "uptime",
@@ -26,7 +29,7 @@ public final class DictionaryPage {
   private DictionaryPage() {}
 
   /**
-   * The page.
+   * Renders the page for one product.
    *
    * @param withServices whether the collector stores service labels
    */

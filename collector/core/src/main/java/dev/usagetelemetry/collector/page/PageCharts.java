@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The charts that people see. To programs, each token of a tally is also a field, with a chart and
- * a row among the features. On the page, the tally's own chart stands for these.
+ * Selects and adapts the charts for the page. In figures.json, each token of a tally also has a
+ * chart of its own and a row among the features. The page shows only the tally's chart instead.
  */
 final class PageCharts {
 
-  /** More could not be told apart. */
-  private static final int MOST_LINES = 8;
+  /** The largest number of lines in a chart, because more could not be told apart. */
+  private static final int MAX_LINES = 8;
 
   private PageCharts() {}
 
@@ -55,7 +55,10 @@ final class PageCharts {
     return product.withCharts(List.copyOf(charts));
   }
 
-  /** The tally whose uses a day this chart has. */
+  /**
+   * Returns the tally whose uses per day this chart shows, or nothing if it is another kind of
+   * chart.
+   */
   static Optional<Tally> tallyOverTime(Chart chart, ProductFigures product) {
     return product.tallies().stream()
         .filter(tally -> chart.id().equals(UseCharts.USES + tally.field()))
@@ -82,12 +85,12 @@ final class PageCharts {
     return new Chart(all.id(), all.title(), all.words(), all.kind(), all.columns(), rows);
   }
 
-  /** The lines of the most used tokens. */
+  /** Reduces a tally's chart over time to the lines of its most used tokens. */
   private static Chart lines(Chart all, Chart shares) {
     var known = all.columns();
     var tokens = shares.rows().stream().map(Row::name).filter(known::contains).toList();
     var columns = new ArrayList<>(known.subList(0, 1));
-    columns.addAll(tokens.subList(0, Math.min(MOST_LINES, tokens.size())));
+    columns.addAll(tokens.subList(0, Math.min(MAX_LINES, tokens.size())));
     var rows = new ArrayList<Row>();
     for (var day : all.rows()) {
       var row = Row.named(day.name());
@@ -96,7 +99,7 @@ final class PageCharts {
       }
       rows.add(row);
     }
-    var words = tokens.size() > MOST_LINES ? all.words() + " Only the most used." : all.words();
+    var words = tokens.size() > MAX_LINES ? all.words() + " Only the most used." : all.words();
     return new Chart(all.id(), all.title(), words, all.kind(), columns, rows);
   }
 }

@@ -8,14 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Finds the place of each note on the page. */
+/** Decides where on the page each note about missing data is shown. */
 record PageNotes(List<Note> notes) {
   static PageNotes of(Figures figures, Figures.ProductFigures product) {
     return new PageNotes(
         figures.notes().stream().filter(note -> note.product().equals(product.id())).toList());
   }
 
-  /** For the top of the page, since a product whose only day is damaged has no section. */
+  /**
+   * Returns the notes about unreadable days and days in the future. They stand at the top of the
+   * page, because a product whose only day is damaged has no section.
+   */
   static List<String> gaps(Figures figures) {
     return new PageNotes(figures.notes())
         .words(
@@ -28,8 +31,8 @@ record PageNotes(List<Note> notes) {
   }
 
   /**
-   * For the top of a product: what concerns all its figures, and losses of fields that have no
-   * chart.
+   * Returns the notes for the top of a product's section: those about all its figures, and those
+   * about lost values in fields that have no chart.
    */
   List<String> atTheTop(Figures.ProductFigures product) {
     var top = new ArrayList<String>();
@@ -51,7 +54,10 @@ record PageNotes(List<Note> notes) {
     return words(note -> note.isAbout(chart.id()));
   }
 
-  /** Its entry already counts those who cannot report it. */
+  /**
+   * Returns the notes for a deprecated feature. The note that releases differ is left out, because
+   * the feature's entry already counts the installations that cannot report it.
+   */
   List<String> beside(DeprecatedFeature feature) {
     return words(
         note -> note.isAbout(feature.feature()) && note.cause() != Note.Cause.RELEASES_DIFFER);

@@ -10,12 +10,18 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the page, the figures and the dictionaries as files for any web server. */
+/**
+ * Writes the page, the figures and the lists of collected fields as static files for any web
+ * server.
+ */
 public final class Publication {
 
   private Publication() {}
 
-  /** Replaces each file as a whole, so that a web server never sends half of one. */
+  /**
+   * Writes all files into a folder. Each file is replaced atomically, so that a web server never
+   * sends half of it.
+   */
   public static void write(Figures figures, Products products, Path to) throws IOException {
     var shown = figures.products().stream().map(each -> each.id()).toList();
     writeDictionaries(shown, products, figures.services() != null, to);
@@ -24,7 +30,9 @@ public final class Publication {
     replace(to.resolve("index.html"), Page.html(figures));
   }
 
-  /** Writes <i>What we collect</i> for those of some ids that are among the products. */
+  /**
+   * Writes the page "What we collect" for each of the given product ids. Unknown ids are skipped.
+   */
   public static void writeDictionaries(
       List<String> ids, Products products, boolean withServices, Path to) throws IOException {
     var folder = Files.createDirectories(to.resolve("what-we-collect"));
@@ -37,9 +45,9 @@ public final class Publication {
   }
 
   /**
-   * Writes {@code notices/ID.json}, for a backend to answer with.
+   * Writes the files {@code notices/ID.json}, which a receiver can send to agents as its response.
    *
-   * @param documents by the id of their product
+   * @param documents each file's content, by its product's id
    */
   public static void writeNotices(Map<String, String> documents, Path to) throws IOException {
     for (var each : documents.entrySet()) {

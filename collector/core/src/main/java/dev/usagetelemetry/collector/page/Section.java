@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code product.html} shows. */
+/** The view model of {@code product.html}: one product's section of the page. */
 record Section(
     Figures.ProductFigures product, Amount.Format format, PageNotes pageNotes, boolean isStale) {
 
@@ -46,14 +46,16 @@ record Section(
     return product.headlines().stream().filter(each -> each.id().equals(id)).findFirst();
   }
 
-  /** Whether so few are active that only the product's past can be shown. */
+  /**
+   * Returns whether the product has so few active installations that only its history can be shown.
+   */
   boolean hasTooFew() {
     return headline("installations").filter(each -> each.number() == null).isPresent();
   }
 
   /**
-   * All active installations, of which the shares are; null if only a range is known, or the shares
-   * are of nodes.
+   * Returns the number of all active installations, including the short-lived ones, of which the
+   * page's shares are taken. Returns null if only a range is known, or if the shares count nodes.
    */
   @Nullable Figure total() {
     var lasting = installations();
@@ -70,7 +72,8 @@ record Section(
   }
 
   /**
-   * The versions of servers without a profile are of different products, so their Java stands in.
+   * Returns the chart of versions for the first screen. Servers without a profile run unrelated
+   * products, so their Java versions are shown instead.
    */
   @Nullable ChartView versions() {
     return product
@@ -79,7 +82,7 @@ record Section(
         .orElse(null);
   }
 
-  /** A share and what is true of it. */
+  /** A sentence on the first screen: a share, and the phrase that describes it. */
   record Remark(Amount amount, String predicate) {}
 
   @Nullable Remark upToDate() {
@@ -102,7 +105,10 @@ record Section(
         product, format, removals == null ? List.of() : removals.entries(), isStale);
   }
 
-  /** Whether its tab gets a mark. */
+  /**
+   * Returns whether the product's tab is marked, because some installation is vulnerable or out of
+   * support.
+   */
   boolean isUrgent() {
     return Stream.of(Statement.Kind.EXPOSED, Statement.Kind.UNSUPPORTED)
         .flatMap(kind -> statement(kind).stream())

@@ -2,8 +2,8 @@ package dev.usagetelemetry.collector.page;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.services.Services;
 import dev.usagetelemetry.collector.figures.services.Services.Part;
 import dev.usagetelemetry.collector.release.Support;
@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table of services. Each of its two verdicts is bad, clear or not checked, and names
- * the parts that it is about.
+ * The view model of one row in the table of services. Its two verdicts, on advisories and on
+ * support, each name the software that they are about.
  *
- * @param findings the numbers of its advisories in the {@link AdvisoryList}
- * @param staleSince the day of the advisories if they are stale
+ * @param findings the numbers of the row's advisories in the {@link AdvisoryList}
+ * @param staleSince the date of the advisories if they are out of date; otherwise null
  */
 record ServiceRow(
     @Nullable String service,
@@ -28,16 +28,21 @@ record ServiceRow(
     LocalDate today,
     @Nullable LocalDate staleSince) {
 
-  /** An end of support is announced this many days ahead, as in the notices. */
-  private static final int SOON = 90;
+  /**
+   * The number of days ahead for which an end of support is announced, as in the agent's notices.
+   */
+  private static final int WARNING_DAYS = 90;
 
-  /** A report is due daily, and the last one may be of yesterday. */
+  /**
+   * A service counts as silent if its last report is more than this many days old. Reports are
+   * daily, so a last report from yesterday is normal.
+   */
   private static final int SILENT_AFTER_DAYS = 2;
 
   /**
-   * A verdict.
+   * A table cell with a colored verdict.
    *
-   * @param detail what else was looked at; may be empty
+   * @param detail the small text that says what else was checked or not; may be empty
    */
   record Cell(Tone tone, String verdict, String detail) {}
 
@@ -64,7 +69,7 @@ record ServiceRow(
 
   Cell support() {
     var next = stack.risk().nextEnd();
-    var isEnding = next != null && !next.isAfter(today.plusDays(SOON));
+    var isEnding = next != null && !next.isAfter(today.plusDays(WARNING_DAYS));
     var ending = withSupport(part -> isEnding && Objects.equals(next, part.supportEnds()));
     var unreported = stack.unreported();
     var scope =
@@ -91,7 +96,8 @@ record ServiceRow(
     var count = risk.advisories();
     var severity = risk.severity();
     var unchecked =
-        labeled("not checked: ", names(software(), part -> part.verdict() == Verdict.UNKNOWN));
+        labeled(
+            "not checked: ", names(software(), part -> part.verdict() == AffectedStatus.UNKNOWN));
     if (count != null && severity != null) {
       var more = count.isOne() ? "" : " (" + count + " in all)";
       var tone = severity == Severity.MEDIUM || severity == Severity.LOW ? Tone.WARNING : Tone.BAD;
@@ -107,9 +113,13 @@ record ServiceRow(
         : new Cell(Tone.WARNING, "none known on " + staleSince, checked());
   }
 
-  /** Names the parts that were held against advisories; empty if there is none. */
+  /**
+   * Returns a phrase that names the software which was checked against advisories, or an empty
+   * string if nothing was.
+   */
   String checked() {
-    return labeled("checked: ", names(software(), part -> part.verdict() != Verdict.UNKNOWN));
+    return labeled(
+        "checked: ", names(software(), part -> part.verdict() != AffectedStatus.UNKNOWN));
   }
 
   boolean isSilent() {

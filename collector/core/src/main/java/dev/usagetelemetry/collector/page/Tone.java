@@ -2,14 +2,14 @@ package dev.usagetelemetry.collector.page;
 
 import java.util.Locale;
 
-/** What a color says, all over the page. Words always say it too. */
+/** The meanings of the page's colors. A color is always accompanied by words that say the same. */
 enum Tone {
   BAD,
   WARNING,
   UNKNOWN,
   CLEAR;
 
-  /** Its class in the style sheet. */
+  /** Returns the CSS class of this color. */
   String style() {
     return name().toLowerCase(Locale.ROOT);
   }

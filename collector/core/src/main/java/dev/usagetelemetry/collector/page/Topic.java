@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Charts about one thing, which a reader opens together.
+ * A group of charts about one subject, which a reader expands together.
  *
- * @param name empty for the charts that every reader sees
+ * @param name the heading; empty for the group that is always expanded
  */
 record Topic(String name, List<ChartView> charts) {
 
-  /** The chart beside the number of installations. */
+  /** The id of the chart that the first screen shows next to the number of installations. */
   static final String TREND = "installations";
 
   private static final Set<String> OVER_TIME =
@@ -35,12 +35,17 @@ record Topic(String name, List<ChartView> charts) {
   private static final String USE = "Use";
   private static final String MORE = "More";
 
-  /** The id of the other chart of the first screen. */
+  /**
+   * Returns the id of the first screen's chart of versions. For servers without a profile, that is
+   * the chart of Java versions.
+   */
   static String versionsOf(ProductFigures product) {
     return Inventory.UNRECOGNIZED.contains(product.id()) ? JAVA : "version";
   }
 
-  /** Those below the first screen of a product, in the order of its charts. */
+  /**
+   * Groups the charts that stand below a product's first screen into topics, keeping their order.
+   */
   static List<Topic> of(Section section) {
     var product = section.product();
     Map<String, List<ChartView>> topics = new LinkedHashMap<>();
@@ -48,7 +53,8 @@ record Topic(String name, List<ChartView> charts) {
       topics.put(name, new ArrayList<>());
     }
     for (var chart : product.charts()) {
-      // That of a tally is inside the tally's figure.
+      // A tally's chart over time is drawn inside that tally's card, and two charts are already on
+      // the first screen.
       if (PageCharts.tallyOverTime(chart, product).isEmpty()
           && !Set.of(TREND, versionsOf(product)).contains(chart.id())) {
         topics
@@ -63,7 +69,10 @@ record Topic(String name, List<ChartView> charts) {
         .toList();
   }
 
-  /** What matters most is open. A reader opens the rest. */
+  /**
+   * Returns whether the topic is expanded when the page opens, which only the most important topic
+   * is.
+   */
   boolean isOpen() {
     return name.isEmpty();
   }

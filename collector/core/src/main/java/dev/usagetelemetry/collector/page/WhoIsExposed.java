@@ -2,8 +2,8 @@ package dev.usagetelemetry.collector.page;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.suppression.Figure;
@@ -12,17 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code exposure.html} shows. */
+/** The view model of {@code exposure.html}, the section "Who is exposed". */
 record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
 
-  /** Of its figure, in links. */
+  /** The name by which links refer to this section of the page. */
   static final String NAME = "who-is-exposed";
 
   /**
-   * A row of its table.
+   * A row of the table of installations by state and severity.
    *
-   * @param look its classes in the style sheet
-   * @param shortLived the affected ones that may be tests; null unless there are enough to be shown
+   * @param look the row's CSS classes
+   * @param shortLived the affected installations that are short-lived; null unless there are enough
+   *     to be shown
    */
   record Line(
       String name,
@@ -34,7 +35,10 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
   /** A row of the table of advisories. */
   record Finding(Exposure.OfAdvisory advisory, String severity, Amount amount) {}
 
-  /** A group of nobody has no row, and the severities of too few share one. */
+  /**
+   * Returns the rows of the table by state and severity. An empty group has no row, and all
+   * severities with too few installations share one row.
+   */
   List<Line> lines() {
     var few =
         exposure.groups().stream()
@@ -67,7 +71,7 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
         severity == null ? group.state().word() : "severity " + word(severity),
         format.of(share, exposure.among()),
         group.percent(),
-        shortLived == null || shortLived.isZero() || group.state() != Verdict.AFFECTED
+        shortLived == null || shortLived.isZero() || group.state() != AffectedStatus.AFFECTED
             ? null
             : shortLived);
   }
@@ -110,10 +114,13 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
     return String.join(", ", exposure.checked());
   }
 
-  /** Empty if the list has every advisory that affects somebody. */
+  /**
+   * Returns the sentence that says which advisories are not listed, or an empty string if every
+   * advisory that affects somebody is listed.
+   */
   String unlisted() {
-    if (exposure.advisories().size() == Exposure.MOST_LISTED) {
-      return "Only the %s most severe advisories are listed. ".formatted(Exposure.MOST_LISTED);
+    if (exposure.advisories().size() == Exposure.MAX_LISTED) {
+      return "Only the %s most severe advisories are listed. ".formatted(Exposure.MAX_LISTED);
     }
     return format.threshold().hidesNothing()
         ? ""

@@ -1,4 +1,4 @@
-/** The web page with the figures. */
+/** Renders the figures as a web page. */
 @NullMarked
 package dev.usagetelemetry.collector.page;
 

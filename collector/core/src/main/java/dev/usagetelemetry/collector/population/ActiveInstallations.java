@@ -6,26 +6,28 @@ import dev.usagetelemetry.collector.identity.Links;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The installations that have reported in the last 7 days, each with the nodes of its latest day
- * (contributing/decisions/0041). Where no id links the days, {@link Cohorts} says how many count.
+ * Selects the installations that have reported in the last 7 days, each with the nodes of its
+ * latest day (contributing/decisions/0041). Where no id links the days, {@link Cohorts} decides how
+ * many installations count.
  *
  * <p>A row is the latest message of a node, with these columns of {@link Messages}: {@code
  * _linked}, {@code _installation}, {@code _weight}, {@code _max_weight}, {@code _slot}, {@code
- * _short_lived} and {@code _is_coarse}. {@code _share} and {@code _max_share} divide the weights
- * among these nodes.
+ * _short_lived} and {@code _is_coarse}. The columns {@code _share} and {@code _max_share} divide an
+ * installation's weight among its nodes.
  */
 public final class ActiveInstallations {
 
-  /** What the figures count. */
-  public enum Among {
+  /** The unit in which the figures count users and risks. */
+  public enum CountingUnit {
     INSTALLATIONS,
-    /** Too many messages do not tell which nodes belong together. */
+    /** Used if too many messages do not reveal which nodes form one installation. */
     NODES;
 
     public String word() {
@@ -34,50 +36,77 @@ public final class ActiveInstallations {
   }
 
   /**
-   * Some active installations.
-   *
-   * @param atLeast their number; a part of a cluster that nothing links is a fraction
+   * The size of a group of active installations. The number of installations is a range, and may be
+   * a fraction, because a node without a lasting id counts as a share of its cluster.
    */
   public record Size(long nodes, double atLeast, double atMost) {}
 
   private record Sizes(Size all, Size shortLived, long unplaced) {}
 
-  /** Each unplaced node may put a count of installations off by one, so only a few may be. */
-  private static final double MOST_UNPLACED = 0.05;
+  /**
+   * The largest share of nodes whose installation is unknown that still allows counting
+   * installations. Each such node may put that count off by one.
+   */
+  private static final double MAX_UNPLACED_SHARE = 0.05;
 
+  /**
+   * The columns that, together with the libraries, make up the kind of a {@link Cohorts.Cohort}.
+   */
   private static final List<String> KIND =
       List.of("version", "components", "environment.javaVersion", "configuration.insecure");
 
-  private static final String CANDIDATES =
-      """
-      SELECT day, %s AS _node, _linked, _installation, _weight, _max_weight, _slot, _short_lived, _is_coarse,
-        NOT _linked AND uptime // 86400 = 1 AS in_second_day, %s AS kind
-      FROM %s WHERE NOT _linked OR day = _current_day
-      """;
+  /**
+   * Step 1 selects the messages that may count: the latest message of each current node of a linked
+   * installation, and every unlinked message.
+   */
+  private static final SqlTemplate CANDIDATES =
+      new SqlTemplate(
+          """
+          SELECT day, ${node} AS _node, _linked, _installation, _weight, _max_weight, _slot,
+            _short_lived, _is_coarse,
+            NOT _linked AND uptime // 86400 = 1 AS in_second_day,
+            ${kind} AS kind
+          FROM ${messages} WHERE NOT _linked OR day = _current_day
+          """);
 
-  /** The first four columns are a cohort. */
-  private static final String UNITS =
-      """
-      SELECT _linked, _short_lived,
-        max(day) - if(_linked AND NOT _short_lived, ((max(day) - DATE '1970-01-01') %% %s)::INTEGER, 0) AS stretch,
-        %s AS kind, _installation, count(*) AS nodes, bool_or(in_second_day) AS in_second_day,
-        max(day) < DATE '%s' AS was_absent
-      FROM %s GROUP BY _installation, _linked, _short_lived
-      """;
+  /**
+   * Step 2 makes one row for each installation. The first four columns are its {@link
+   * Cohorts.Cohort}. A lasting installation's interval begins with its period of ids, and any other
+   * interval is one day.
+   */
+  private static final SqlTemplate INSTALLATIONS =
+      new SqlTemplate(
+          """
+          SELECT _linked, _short_lived,
+            max(day) - if(_linked AND NOT _short_lived,
+              ((max(day) - DATE '1970-01-01') % ${daysOfIds})::INTEGER, 0) AS interval_start,
+            ${kind} AS kind,
+            _installation, count(*) AS nodes, bool_or(in_second_day) AS in_second_day,
+            max(day) < DATE '${lastDayOfOldIds}' AS was_absent
+          FROM ${candidates} GROUP BY _installation, _linked, _short_lived
+          """);
 
-  private static final String MEMBERS =
-      """
-      SELECT DISTINCT day AS _day, _node, _linked, _installation, _weight, _max_weight, _slot, _is_coarse,
-        _weight / nodes AS _share, _max_weight / nodes AS _max_share,
-        place > lasting AS _short_lived, place <= counted AS _counted
-      FROM %1$s JOIN (
-        SELECT _installation, nodes, lasting, counted,
-          row_number() OVER (PARTITION BY linked, young, epoch_day, kind ORDER BY _installation) AS place
-        FROM (SELECT *, _linked::BIGINT AS linked, _short_lived::BIGINT AS young,
-            stretch - DATE '1970-01-01' AS epoch_day FROM %2$s)
-          JOIN %3$s USING (linked, young, epoch_day, kind)
-        QUALIFY place <= listed) USING (_installation)
-      """;
+  /**
+   * Step 3 numbers the installations of each cohort, keeps as many as the cohort's {@link
+   * Cohorts.Quota} allows, and returns their nodes.
+   */
+  private static final SqlTemplate MEMBERS =
+      new SqlTemplate(
+          """
+          SELECT DISTINCT day AS _day, _node, _linked, _installation, _weight, _max_weight, _slot,
+            _is_coarse, _weight / nodes AS _share, _max_weight / nodes AS _max_share,
+            place > lasting AS _short_lived, place <= counted AS _counted
+          FROM ${candidates} JOIN (
+            SELECT _installation, nodes, lasting, counted,
+              row_number() OVER (
+                PARTITION BY linked, short_lived, epoch_day, kind ORDER BY _installation) AS place
+            FROM (
+              SELECT *, _linked::BIGINT AS linked, _short_lived::BIGINT AS short_lived,
+                interval_start - DATE '1970-01-01' AS epoch_day
+              FROM ${installations})
+            JOIN ${quotas} USING (linked, short_lived, epoch_day, kind)
+            QUALIFY place <= listed) USING (_installation)
+          """);
 
   private final DaySpan week;
   private final Relation members;
@@ -85,7 +114,7 @@ public final class ActiveInstallations {
   private final Sizes sizes;
 
   public ActiveInstallations(Messages messages) throws SQLException {
-    this.week = messages.lately(Messages.ACTIVE_DAYS);
+    this.week = messages.lastDays(Messages.ACTIVE_DAYS);
     this.members = members(messages, messages.during(week));
     this.listed = withMessages(messages);
     var size = "count(*) FILTER (%1$s), sum(_share) FILTER (%1$s), sum(_max_share) FILTER (%1$s), ";
@@ -107,33 +136,39 @@ public final class ActiveInstallations {
             .filter(week.columns()::contains)
             .map(DuckDb::quoteIdentifier)
             .collect(joining(", "));
-    var candidates =
-        week.derive(CANDIDATES.formatted(Messages.NODE, Links.key(kind), week)).materialized();
-    var units =
-        week.derive(
-                UNITS.formatted(
-                    DaySpan.DAYS_OF_IDS,
-                    Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"),
-                    DaySpan.ofIds(last).from().minusDays(1),
-                    candidates))
-            .materialized();
+    var candidatesQuery =
+        CANDIDATES.with("node", Messages.NODE).with("kind", Links.key(kind)).with("messages", week);
+    var candidates = week.derive(candidatesQuery.sql()).materialized();
+    var installationsQuery =
+        INSTALLATIONS
+            .with("daysOfIds", DaySpan.DAYS_OF_IDS)
+            .with("kind", Links.key("min(kind), max(kind), floor(log2(count(*))), max(_weight)"))
+            .with("lastDayOfOldIds", DaySpan.ofIds(last).from().minusDays(1))
+            .with("candidates", candidates);
+    var installations = week.derive(installationsQuery.sql()).materialized();
     var sizes =
         Records.of(
             Cohorts.Size.class,
-            units,
-            "_linked, _short_lived, stretch, kind, count(*), count(*) FILTER (in_second_day), count(*) FILTER (was_absent)",
+            installations,
+            "_linked, _short_lived, interval_start, kind, count(*),"
+                + " count(*) FILTER (in_second_day), count(*) FILTER (was_absent)",
             "GROUP BY ALL");
     var quotas =
         Relation.ofNumbers(
             week.connection(),
-            List.of("linked", "young", "epoch_day", "kind", "lasting", "counted", "listed"),
+            List.of("linked", "short_lived", "epoch_day", "kind", "lasting", "counted", "listed"),
             Cohorts.quotas(sizes, last, messages.returners(DaySpan.day(last)).onlyAfterChange())
                 .stream()
                 .filter(quota -> quota.listed() > 0)
                 .map(ActiveInstallations::row));
-    var members = week.derive(MEMBERS.formatted(candidates, units, quotas)).materialized();
+    var membersQuery =
+        MEMBERS
+            .with("candidates", candidates)
+            .with("installations", installations)
+            .with("quotas", quotas);
+    var members = week.derive(membersQuery.sql()).materialized();
     candidates.drop();
-    units.drop();
+    installations.drop();
     return members;
   }
 
@@ -141,8 +176,8 @@ public final class ActiveInstallations {
     var cohort = quota.cohort();
     return new long[] {
       cohort.isLinked() ? 1 : 0,
-      cohort.isYoung() ? 1 : 0,
-      cohort.stretch().toEpochDay(),
+      cohort.looksShortLived() ? 1 : 0,
+      cohort.interval().toEpochDay(),
       cohort.kind(),
       quota.lasting(),
       quota.counted(),
@@ -150,7 +185,10 @@ public final class ActiveInstallations {
     };
   }
 
-  /** Few rows are from before the last day, so a copy of these spares each query six files. */
+  /**
+   * Joins the selected nodes with their messages. Few nodes last reported before the last day, so
+   * their rows are copied once, which saves each later query from opening six files.
+   */
   private Relation withMessages(Messages messages) throws SQLException {
     var last = messages.span().to();
     var join = "FROM %s JOIN " + members + " ON day = _day AND _node = " + Messages.NODE;
@@ -168,49 +206,57 @@ public final class ActiveInstallations {
         "FROM %s UNION ALL BY NAME FROM %s".formatted(latest, earlier.materialized()));
   }
 
-  /** The stored days in which they have reported. */
+  /** Returns the stored days that belong to the last 7 days. */
   public DaySpan week() {
     return week;
   }
 
-  /** Their nodes. */
+  /** Returns the latest message of each node of the active installations. */
   public Relation nodes() {
     return listed.where("_counted");
   }
 
-  /** The {@code _day} and the {@code _node} number of the message of each of their nodes. */
+  /**
+   * Returns only the columns {@code _day} and {@code _node} of each active node's latest message.
+   */
   public Relation keys() {
     return members.derive("SELECT _day, _node FROM %s WHERE _counted".formatted(members));
   }
 
   /**
-   * Returns the nodes of the week's other short-lived installations, which are in no total. They
-   * have the same columns as {@link #nodes}.
+   * Returns the nodes of the week's short-lived installations that are not counted as active. These
+   * nodes are in no total, and have the same columns as {@link #nodes}.
    */
   public Relation uncounted() {
     return listed.where("NOT _counted");
   }
 
-  /** Returns SQL for whether the row's {@code _installation} is active. */
+  /**
+   * Returns an SQL condition that is true if the row's {@code _installation} is active and has
+   * lasting ids.
+   */
   String isCounted() {
     return "_installation IN (SELECT _installation FROM %s WHERE _counted AND _linked)"
         .formatted(members);
   }
 
-  /** All of them. */
+  /** Returns the size of all active installations, including the short-lived ones. */
   public Size all() {
     return sizes.all();
   }
 
-  /** Those of them that may be tests. */
+  /** Returns the size of the active installations that are short-lived, such as test runs. */
   public Size shortLived() {
     return sizes.shortLived();
   }
 
-  /** Whether "any node of an installation" can be told for nearly all of them. */
-  public Among among() {
-    return all().atMost() > 0 && sizes.unplaced() <= MOST_UNPLACED * all().atMost()
-        ? Among.INSTALLATIONS
-        : Among.NODES;
+  /**
+   * Returns the unit of the figures: installations if nearly every node's installation is known,
+   * and otherwise nodes.
+   */
+  public CountingUnit among() {
+    return all().atMost() > 0 && sizes.unplaced() <= MAX_UNPLACED_SHARE * all().atMost()
+        ? CountingUnit.INSTALLATIONS
+        : CountingUnit.NODES;
   }
 }

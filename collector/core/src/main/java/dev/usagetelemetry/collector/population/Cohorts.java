@@ -1,263 +1,269 @@
 package dev.usagetelemetry.collector.population;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summingLong;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
- * Decides how many count of the installations that no id follows through the whole week: those
- * without lasting ids, short-lived ones, and all in the week in which ids change. One rule covers
- * them. The latest stretch counts in full, and is topped up to the size of the week's busiest
- * stretch with the kinds of installations that it lacks.
+ * Decides how many installations count as active when ids cannot follow them through the whole
+ * week. That is the case without lasting ids, for short-lived installations, and in the week in
+ * which all ids change. Adding up the days would count such installations several times.
  *
- * <p>A stretch is a day, or for linked installations the days with the same ids. A kind is what a
- * risk depends on: the versions of the product, its components and Java, and its security, together
- * with its rough size. So a finished upgrade shows at once, since the latest stretch is as large as
- * before. Those that rest on a weekend still count, and a week of test runs counts as its busiest
- * day.
+ * <p>The week is divided into intervals within which nobody is counted twice: single days, or for
+ * installations with lasting ids the days before and after the change of ids. The latest interval
+ * counts in full. If an earlier interval had more installations, the difference is filled with
+ * installations of that interval, of the kinds that have become fewer.
+ *
+ * <p>A kind is a hash of what a risk depends on: the versions of the product, its components and
+ * Java, whether the server is insecure, and the rough size of the installation. As a result, a
+ * finished upgrade shows at once, servers that are off on a weekend still count, and a week of test
+ * runs counts as its busiest day.
  */
 final class Cohorts {
 
   /**
-   * Installations, or unlinked nodes, that nothing tells apart.
+   * A group of installations, or of nodes without lasting ids, that cannot be told apart.
    *
-   * @param isYoung whether they look short-lived
-   * @param stretch its first day
+   * @param isLinked whether lasting ids identify the members
+   * @param looksShortLived whether the members were seen only once, in their first day of uptime
+   * @param interval the first day of the interval in which the members last reported
    */
-  record Cohort(boolean isLinked, boolean isYoung, LocalDate stretch, long kind) {}
+  record Cohort(boolean isLinked, boolean looksShortLived, LocalDate interval, long kind) {}
 
   /**
-   * The size of a cohort.
+   * The number of members that a cohort has.
    *
-   * @param inSecondDay how many of its unlinked nodes had been up for one to two days
-   * @param absent how many of them had stopped reporting before the last day of the old ids
+   * @param inSecondDay the members without lasting ids that had been up for one to two days
+   * @param absent the members that had stopped reporting before the last day of the old ids
    */
   record Size(Cohort cohort, long all, long inSecondDay, long absent) {}
 
   /**
-   * What becomes of a cohort. Each number counts from its first member.
+   * How many members of a cohort the figures use. Each number includes the one before it.
    *
-   * @param lasting those that are not short-lived
-   * @param counted those that count as active
-   * @param listed these, and the other short-lived ones, which a risk must not miss
+   * @param lasting the members that count as active and not short-lived
+   * @param counted the members that count as active
+   * @param listed the members that are checked for risks, which includes all short-lived ones
    */
   record Quota(Cohort cohort, long lasting, long counted, long listed) {}
 
-  /** How many there are of each kind, in each stretch. */
-  private static final class Stretches {
-    private final NavigableMap<LocalDate, Map<Long, Long>> kinds = new TreeMap<>();
+  /** The number of installations of each kind in each interval. Instances are immutable. */
+  private record Week(NavigableMap<LocalDate, KindCounts> intervals) {
 
-    Map<Long, Long> on(LocalDate stretch) {
-      return kinds.getOrDefault(stretch, Map.of());
+    static final Week EMPTY = new Week(new TreeMap<>());
+
+    static Week of(List<Size> sizes, ToLongFunction<Size> count) {
+      var intervals = new TreeMap<LocalDate, KindCounts>();
+      sizes.stream()
+          .collect(
+              groupingBy(
+                  size -> size.cohort.interval,
+                  groupingBy(size -> size.cohort.kind, summingLong(count))))
+          .forEach((interval, counts) -> intervals.put(interval, KindCounts.of(counts)));
+      return new Week(intervals);
     }
 
-    long get(LocalDate stretch, long kind) {
-      return on(stretch).getOrDefault(kind, 0L);
+    KindCounts on(LocalDate interval) {
+      return intervals.getOrDefault(interval, KindCounts.EMPTY);
     }
 
-    void add(LocalDate stretch, long kind, long more) {
-      kinds.computeIfAbsent(stretch, none -> new TreeMap<>()).merge(kind, more, Long::sum);
+    long get(Cohort cohort) {
+      return on(cohort.interval).get(cohort.kind);
     }
 
-    long ofKind(long kind) {
-      return kinds.keySet().stream().mapToLong(stretch -> get(stretch, kind)).sum();
+    KindCounts total() {
+      return intervals.values().stream().reduce(KindCounts.EMPTY, KindCounts::plus);
     }
 
-    /** Of equally busy stretches, the later one. */
+    Week plus(LocalDate interval, KindCounts added) {
+      return with(interval, on(interval).plus(added));
+    }
+
+    Week minus(LocalDate interval, KindCounts removed) {
+      return with(interval, on(interval).minus(removed));
+    }
+
+    private Week with(LocalDate interval, KindCounts counts) {
+      var changed = new TreeMap<>(intervals);
+      changed.put(interval, counts);
+      return new Week(changed);
+    }
+
+    /** Returns the interval with the most installations. In a tie, the later interval wins. */
     LocalDate busiestUntil(LocalDate latest) {
       var busiest = latest;
-      for (var stretch : kinds.headMap(latest, false).descendingKeySet()) {
-        busiest = sum(on(stretch)) > sum(on(busiest)) ? stretch : busiest;
+      for (var interval : intervals.headMap(latest, false).descendingKeySet()) {
+        busiest = on(interval).total() > on(busiest).total() ? interval : busiest;
       }
       return busiest;
     }
   }
 
-  private final Stretches old = new Stretches();
-  private final Stretches young = new Stretches();
-  private final Stretches countedOld = new Stretches();
-  private final Stretches countedYoung = new Stretches();
-
-  /** Young ones of the last day that are taken for lasting ones which have restarted. */
-  private final Stretches restarted = new Stretches();
-
-  private Cohorts(List<Size> sizes, boolean areLinked, LocalDate last, long onlyAfterChange) {
-    sizes.forEach(
-        size ->
-            (size.cohort.isYoung ? young : old)
-                .add(size.cohort.stretch, size.cohort.kind, size.all));
-    var latest = areLinked ? DaySpan.ofIds(last).from() : last;
-    if (areLinked) {
-      addOnlyAfterChange(sizes, latest, onlyAfterChange);
-    } else {
-      removeRestarts(sizes, last);
-    }
-    topUp(old, latest, countedOld, latest.equals(last) ? young.on(last) : Map.of())
-        .forEach(
-            (kind, number) -> {
-              restarted.add(last, kind, number);
-              young.add(last, kind, -number);
-            });
-    var unused = topUp(young, last, countedYoung, Map.of());
-    addToday(last, areLinked);
-  }
+  /** The installations of a week, divided into lasting and short-lived ones. */
+  private record Fleet(Week lasting, Week shortLived) {}
 
   /**
-   * The days before a change of ids lack the installations that have reported only after it, such
-   * as laptops. These are taken to be of the same kinds as the others that do not report every day.
-   */
-  private void addOnlyAfterChange(List<Size> sizes, LocalDate change, long number) {
-    var before =
-        sizes.stream()
-            .filter(size -> !size.cohort.isYoung && size.cohort.stretch.isBefore(change))
-            .toList();
-    ToLongFunction<Size> weight =
-        before.stream().anyMatch(size -> size.absent > 0) ? Size::absent : Size::all;
-    var weights = before.stream().mapToLong(weight).sum();
-    var left = number;
-    for (var size :
-        before.stream().sorted(Comparator.comparingLong(each -> each.cohort.kind)).toList()) {
-      var part = weights == 0 ? 0 : left * weight.applyAsLong(size) / weights;
-      old.add(size.cohort.stretch, size.cohort.kind, part);
-      left -= part;
-      weights -= weight.applyAsLong(size);
-    }
-  }
-
-  /**
-   * Removes from the young processes of the earlier days those that were not short-lived: processes
-   * that were still up on the next day, and restarts of servers that the busiest day counts.
-   */
-  private void removeRestarts(List<Size> sizes, LocalDate last) {
-    var lasting = new Stretches();
-    sizes.forEach(
-        size -> lasting.add(size.cohort.stretch.minusDays(1), size.cohort.kind, size.inSecondDay));
-    var busiest = old.on(old.busiestUntil(last));
-    for (var day : List.copyOf(young.kinds.headMap(last, false).keySet())) {
-      var missing = new TreeMap<Long, Long>();
-      busiest.forEach(
-          (kind, number) -> missing.put(kind, Math.max(0, number - old.get(day, kind))));
-      var restarts = apportion(missing, Math.max(0, sum(busiest) - sum(old.on(day))));
-      for (var kind : List.copyOf(young.on(day).keySet())) {
-        var removed = Math.max(lasting.get(day, kind), restarts.getOrDefault(kind, 0L));
-        young.add(day, kind, -Math.min(removed, young.get(day, kind)));
-      }
-    }
-  }
-
-  /**
-   * The quota of each cohort.
+   * The result of filling up the latest interval to the size of the busiest one.
    *
-   * @param last the last day that is over. Any later stretch is today
-   * @param onlyAfterChange see {@link Returners}
+   * @param counted the whole latest interval, and the installations taken from the busiest one
+   * @param substitutes the installations that filled a place instead of one of the busiest interval
    */
-  static List<Quota> quotas(List<Size> sizes, LocalDate last, long onlyAfterChange) {
+  private record TopUp(Week counted, KindCounts substitutes) {}
+
+  private Cohorts() {}
+
+  /**
+   * Returns the quota of each cohort.
+   *
+   * @param lastDay the last day that is over; a later interval is today
+   * @param onlyAfterChange how many lasting installations are expected to have reported in this
+   *     week only with their new ids; see {@link Returners}
+   */
+  static List<Quota> quotas(List<Size> sizes, LocalDate lastDay, long onlyAfterChange) {
+    var linked = sizes.stream().filter(size -> size.cohort.isLinked).toList();
+    var unlinked = sizes.stream().filter(size -> !size.cohort.isLinked).toList();
+    var ids = DaySpan.ofIds(lastDay);
     var quotas = new ArrayList<Quota>();
-    sizes.stream()
-        .collect(groupingBy(size -> size.cohort.isLinked))
-        .forEach(
-            (areLinked, some) -> {
-              var cohorts = new Cohorts(some, areLinked, last, onlyAfterChange);
-              some.forEach(size -> quotas.add(cohorts.quota(size.cohort)));
-            });
+    quotas.addAll(
+        quotas(unlinked, withoutRestarts(unlinked, lastDay), DaySpan.day(lastDay), lastDay));
+    quotas.addAll(quotas(linked, withReturners(linked, ids.from(), onlyAfterChange), ids, lastDay));
     return quotas;
   }
 
-  private Quota quota(Cohort cohort) {
-    if (!cohort.isYoung) {
-      var counted = countedOld.get(cohort.stretch, cohort.kind);
-      return new Quota(cohort, counted, counted, counted);
-    }
-    var lasting = restarted.get(cohort.stretch, cohort.kind);
-    return new Quota(
-        cohort,
-        lasting,
-        lasting + countedYoung.get(cohort.stretch, cohort.kind),
-        lasting + young.get(cohort.stretch, cohort.kind));
-  }
-
   /**
-   * Counts the latest stretch, and tops it up.
+   * Applies the rule to cohorts that are either all linked or all unlinked.
    *
-   * @param substitutes that fill the place of a missing installation of their kind first
-   * @return the substitutes that did
+   * @param latest the latest interval of the lasting installations
    */
-  private static Map<Long, Long> topUp(
-      Stretches all, LocalDate latest, Stretches counted, Map<Long, Long> substitutes) {
-    all.on(latest).forEach((kind, number) -> counted.add(latest, kind, number));
-    var busiest = all.busiestUntil(latest);
-    var deficit = sum(all.on(busiest)) - sum(all.on(latest));
-    var missing = new TreeMap<Long, Long>();
-    all.on(busiest)
-        .forEach((kind, number) -> missing.put(kind, Math.max(0, number - all.get(latest, kind))));
-    var present = new TreeMap<Long, Long>();
-    missing.forEach(
-        (kind, number) -> present.put(kind, Math.min(number, substitutes.getOrDefault(kind, 0L))));
-    var substituted = apportion(present, deficit);
-    substituted.forEach((kind, number) -> missing.merge(kind, -number, Long::sum));
-    apportion(missing, deficit - sum(substituted))
-        .forEach((kind, number) -> counted.add(busiest, kind, number));
-    return substituted;
+  private static List<Quota> quotas(
+      List<Size> sizes, Fleet seen, DaySpan latest, LocalDate lastDay) {
+    // If the latest interval is one day, a lasting server that has just restarted looks
+    // short-lived. Such servers are the first to fill the places of the missing lasting ones.
+    var mayHaveRestarted =
+        latest.from().equals(lastDay) ? seen.shortLived.on(lastDay) : KindCounts.EMPTY;
+    var lasting = topUp(seen.lasting, latest.from(), mayHaveRestarted);
+    var restarted = Week.EMPTY.plus(lastDay, lasting.substitutes);
+    var shortLived = seen.shortLived.minus(lastDay, lasting.substitutes);
+    var closedDays =
+        new Fleet(lasting.counted, topUp(shortLived, lastDay, KindCounts.EMPTY).counted);
+    var counted = plusToday(closedDays, seen, lasting.substitutes, latest, lastDay);
+
+    var quotas = new ArrayList<Quota>();
+    for (var size : sizes) {
+      var cohort = size.cohort;
+      if (cohort.looksShortLived) {
+        var restarts = restarted.get(cohort);
+        quotas.add(
+            new Quota(
+                cohort,
+                restarts,
+                restarts + counted.shortLived.get(cohort),
+                restarts + shortLived.get(cohort)));
+      } else {
+        var count = counted.lasting.get(cohort);
+        quotas.add(new Quota(cohort, count, count, count));
+      }
+    }
+    return quotas;
+  }
+
+  private static Fleet asSeen(List<Size> sizes) {
+    return new Fleet(
+        Week.of(sizes.stream().filter(size -> !size.cohort.looksShortLived).toList(), Size::all),
+        Week.of(sizes.stream().filter(size -> size.cohort.looksShortLived).toList(), Size::all));
   }
 
   /**
-   * Takes some of each kind, in proportion, but first one of each, so that no rare kind is lost.
+   * Returns the installations with lasting ids, and adds to the days before the change of ids those
+   * that have reported only after it, such as laptops. The added installations get the kinds of the
+   * others that do not report every day.
    */
-  private static Map<Long, Long> apportion(Map<Long, Long> available, long wanted) {
-    var taken = new TreeMap<Long, Long>();
-    available.entrySet().stream()
-        .filter(each -> each.getValue() > 0)
-        .limit(wanted)
-        .forEach(each -> taken.put(each.getKey(), 1L));
-    var others = sum(available) - taken.size();
-    var left = Math.min(wanted - taken.size(), others);
-    for (var each : taken.entrySet()) {
-      var more = available.getOrDefault(each.getKey(), 1L) - 1;
-      var part = more == 0 ? 0 : left * more / others;
-      each.setValue(1 + part);
-      left -= part;
-      others -= more;
+  private static Fleet withReturners(List<Size> sizes, LocalDate change, long returners) {
+    var beforeChange =
+        sizes.stream()
+            .filter(size -> !size.cohort.looksShortLived && size.cohort.interval.isBefore(change))
+            .sorted(Comparator.comparingLong(size -> size.cohort.kind))
+            .toList();
+    ToLongFunction<Size> weight =
+        beforeChange.stream().anyMatch(size -> size.absent > 0) ? Size::absent : Size::all;
+    var weightLeft = beforeChange.stream().mapToLong(weight).sum();
+    var returnersLeft = returners;
+    Map<Size, Long> added = new HashMap<>();
+    for (var size : beforeChange) {
+      var part = weightLeft == 0 ? 0 : returnersLeft * weight.applyAsLong(size) / weightLeft;
+      added.put(size, part);
+      returnersLeft -= part;
+      weightLeft -= weight.applyAsLong(size);
     }
-    return taken;
+    var lasting = sizes.stream().filter(size -> !size.cohort.looksShortLived).toList();
+    return new Fleet(
+        Week.of(lasting, size -> size.all + added.getOrDefault(size, 0L)),
+        asSeen(sizes).shortLived);
   }
 
   /**
-   * Today lacks all whose report is not due yet, so it replaces nobody. It adds those that are more
-   * than the counted ones of their kind, with whom they may be identical.
+   * Returns the nodes without lasting ids, less the processes of earlier days that only looked
+   * short-lived: those that were still up on the next day, and the restarts of servers that the
+   * busiest day already counts.
    */
-  private void addToday(LocalDate last, boolean areLinked) {
-    var today =
-        Stream.of(old, young)
-            .flatMap(each -> each.kinds.tailMap(last, false).keySet().stream())
-            .findAny()
-            .orElse(last);
-    if (today.equals(last)) {
-      return;
+  private static Fleet withoutRestarts(List<Size> sizes, LocalDate lastDay) {
+    var seen = asSeen(sizes);
+    var inSecondDay = Week.of(sizes, Size::inSecondDay);
+    var busiest = seen.lasting.on(seen.lasting.busiestUntil(lastDay));
+    var shortLived = seen.shortLived;
+    for (var day : seen.shortLived.intervals.headMap(lastDay, false).keySet()) {
+      var lasting = seen.lasting.on(day);
+      var restarts = busiest.minus(lasting).take(Math.max(0, busiest.total() - lasting.total()));
+      shortLived = shortLived.minus(day, restarts.max(inSecondDay.on(day.plusDays(1))));
     }
-    var idsTell = areLinked && DaySpan.ofIds(today).contains(last);
-    var kinds = new TreeSet<>(old.on(today).keySet());
-    kinds.addAll(young.on(today).keySet());
-    for (long kind : kinds) {
-      var known =
-          countedYoung.ofKind(kind)
-              + (idsTell ? 0 : countedOld.ofKind(kind) + restarted.ofKind(kind));
-      var more = Math.max(0, old.get(today, kind) + young.get(today, kind) - known);
-      var moreYoung = Math.min(more, young.get(today, kind));
-      countedYoung.add(today, kind, moreYoung);
-      countedOld.add(today, kind, more - moreYoung);
-    }
+    return new Fleet(seen.lasting, shortLived);
   }
 
-  private static long sum(Map<Long, Long> kinds) {
-    return kinds.values().stream().mapToLong(Long::longValue).sum();
+  /**
+   * Counts the latest interval in full, and fills it up to the size of the busiest interval.
+   *
+   * @param available installations that may fill the place of a missing one of the same kind
+   */
+  private static TopUp topUp(Week week, LocalDate latest, KindCounts available) {
+    var busiest = week.busiestUntil(latest);
+    var deficit = week.on(busiest).total() - week.on(latest).total();
+    var missing = week.on(busiest).minus(week.on(latest));
+    var substitutes = missing.min(available).take(deficit);
+    var fromBusiest = missing.minus(substitutes).take(deficit - substitutes.total());
+    return new TopUp(
+        Week.EMPTY.plus(latest, week.on(latest)).plus(busiest, fromBusiest), substitutes);
+  }
+
+  /**
+   * Adds the installations of the unfinished day. That day lacks every node whose report is not yet
+   * due, so it replaces nobody. Its installations may be the same as the counted ones of their
+   * kind, so only the surplus is added.
+   */
+  private static Fleet plusToday(
+      Fleet counted, Fleet seen, KindCounts restarted, DaySpan latest, LocalDate lastDay) {
+    var today = seen.lasting.intervals.higherKey(lastDay);
+    today = today == null ? seen.shortLived.intervals.higherKey(lastDay) : today;
+    if (today == null) {
+      return counted;
+    }
+    // While the ids stay the same, a lasting installation that reports today is recognized.
+    var mayBeTheSame =
+        latest.contains(today)
+            ? counted.shortLived.total()
+            : counted.shortLived.total().plus(counted.lasting.total()).plus(restarted);
+    var surplus = seen.lasting.on(today).plus(seen.shortLived.on(today)).minus(mayBeTheSame);
+    var shortLived = surplus.min(seen.shortLived.on(today));
+    return new Fleet(
+        counted.lasting.plus(today, surplus.minus(shortLived)),
+        counted.shortLived.plus(today, shortLived));
   }
 }

@@ -8,33 +8,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Some days in a row.
- *
- * @param from the first
- * @param to the last
- */
+/** A range of consecutive days that includes both {@code from} and {@code to}. */
 public record DaySpan(LocalDate from, LocalDate to) {
 
-  /** How long ids last. All agents change them together, at midnight UTC. */
+  /**
+   * The number of days for which a pseudonymous id is valid. All agents change their ids on the
+   * same day, at midnight UTC.
+   */
   public static final int DAYS_OF_IDS = 90;
 
   public static DaySpan day(LocalDate day) {
     return new DaySpan(day, day);
   }
 
-  /** So many days, of which this is the last one. */
+  /** Returns the span of the given length that ends on the given day. */
   public static DaySpan until(LocalDate last, int days) {
     return new DaySpan(last.minusDays(days - 1L), last);
   }
 
-  /** The days on which this day's ids are valid. */
+  /** Returns the 90-day period of ids that contains the given day. */
   public static DaySpan ofIds(LocalDate day) {
     var from = day.minusDays(Math.floorMod(day.toEpochDay(), (long) DAYS_OF_IDS));
     return new DaySpan(from, from.plusDays(DAYS_OF_IDS - 1L));
   }
 
-  /** The parts of this span in which ids stay the same, in order. */
+  /** Splits this span at each day on which the agents' ids change. */
   public List<DaySpan> byIds() {
     return split(day -> ofIds(day).to().plusDays(1));
   }
@@ -44,9 +42,9 @@ public record DaySpan(LocalDate from, LocalDate to) {
   }
 
   /**
-   * Its parts, in order.
+   * Splits this span into consecutive parts.
    *
-   * @param next the first day of the part after the one that begins on a day
+   * @param next maps the first day of a part to the first day of the next part
    */
   public List<DaySpan> split(UnaryOperator<LocalDate> next) {
     var parts = new ArrayList<DaySpan>();
@@ -57,7 +55,7 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return parts;
   }
 
-  /** The days that are in both. */
+  /** Returns the intersection of two spans, or nothing if they do not overlap. */
   public Optional<DaySpan> and(DaySpan other) {
     var later = from.isAfter(other.from) ? from : other.from;
     var earlier = to.isBefore(other.to) ? to : other.to;
@@ -72,7 +70,10 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return (int) ChronoUnit.DAYS.between(from, to) + 1;
   }
 
-  /** A bit for each day, counted from a day that is not later than the first. */
+  /**
+   * Returns a bit mask of this span's days, in which bit 0 stands for {@code first}. That day must
+   * not be later than the start of this span.
+   */
   public BigInteger bits(LocalDate first) {
     return BigInteger.ONE
         .shiftLeft(days())
@@ -88,12 +89,14 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return from.datesUntil(to.plusDays(1)).toList();
   }
 
-  /** Its last days, or all if there are fewer. */
+  /** Returns the last days of this span, or the whole span if it is shorter. */
   public DaySpan last(int days) {
     return days() < days ? this : until(to, days);
   }
 
-  /** For a sentence: "on 2026-11-27", or "from 2026-11-21 to 2026-11-27". */
+  /**
+   * Formats this span for use in a sentence: "on 2026-11-27", or "from 2026-11-21 to 2026-11-27".
+   */
   public String words() {
     return days() == 1 ? "on " + to : "from %s to %s".formatted(from, to);
   }

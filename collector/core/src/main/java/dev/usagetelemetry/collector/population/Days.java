@@ -5,38 +5,44 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 
-/** The stored messages of a product, by the day on which they arrived. */
+/** Gives access to the stored messages of a product, by the day on which they arrived. */
 public interface Days {
 
-  /** The days whose messages are stored, but cannot be read. */
+  /** Returns the days whose messages are stored but cannot be read. */
   default List<LocalDate> gaps() {
     return List.of();
   }
 
-  /** A row that depends on the messages of one day. */
+  /** A result row that depends only on the messages of one day, and can be cached for that day. */
   interface Daily {
     LocalDate day();
   }
 
-  /** Computes rows from the messages of some days. */
+  /** Computes result rows from the messages in a span of days. */
   interface Reader<T> {
     List<T> read(DaySpan span) throws SQLException;
   }
 
-  /** The messages themselves. The cost grows with the span, so it should be a recent one. */
+  /**
+   * Returns the messages of a span. Reading them costs more the longer the span is, so callers
+   * should pass only recent days.
+   */
   Relation during(DaySpan span) throws SQLException;
 
   /**
-   * The rows that a reader computes. They may be cached for as long as these days stay unchanged.
+   * Returns the rows that a reader computes. An implementation may cache the rows for as long as
+   * the stored days stay unchanged.
    *
-   * @param query a text that changes whenever the reader may give other rows for the same days
+   * @param query the cache key: a text that changes whenever the reader may compute other rows
    */
   default <T> List<T> summary(Class<T> type, DaySpan span, String query, Reader<T> reader)
       throws SQLException {
     return reader.read(span);
   }
 
-  /** Like {@link #summary}, for rows that may be cached for each day by itself. */
+  /**
+   * Works like {@link #summary}, but lets an implementation cache the rows of each day separately.
+   */
   default <T extends Daily> List<T> daily(
       Class<T> type, DaySpan span, String query, Reader<T> reader) throws SQLException {
     return reader.read(span);

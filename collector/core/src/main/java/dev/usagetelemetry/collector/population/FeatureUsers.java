@@ -4,9 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.usagetelemetry.collector.identity.Links;
-import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
-import dev.usagetelemetry.collector.store.Expressions;
+import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
+import dev.usagetelemetry.collector.store.ExpressionChunk;
 import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -17,64 +18,89 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts who has used some features in some spans of recent days. An installation is a user if any
- * message of any of its nodes shows a use.
+ * Counts the users of several features in several spans of recent days. An installation is a user
+ * if any message of any of its nodes shows a use.
  *
- * <p>Ids link the messages of up to 90 days. Short-lived installations and unlinked nodes are of
- * one day. Of such stretches of a span, the one with the most counts, so the result is then a lower
- * bound.
+ * <p>Ids link messages for up to 90 days. Short-lived installations and nodes without lasting ids
+ * can only be counted day by day. Of such separate intervals, the one with the most users counts,
+ * so the result is then a lower bound.
  *
- * <p>The last 7 days are those of the {@link ActiveInstallations}: they have the same short-lived
- * installations, as far as ids tell, and the same total.
+ * <p>For the last 7 days, the result has the same total as the {@link ActiveInstallations}, and the
+ * same short-lived installations as far as ids identify them.
  */
 public final class FeatureUsers {
 
-  /** The messages, each with a bit for each span that has its day. */
-  private static final String MESSAGES =
-      """
-      SELECT *, %1$s[day - DATE '%2$s' + 1]::BIGINT AS in_spans, %3$s AS is_linked,
-        %4$s AS unit_size, if(is_linked, _weight, _share) AS unit_weight
-      FROM %5$s
-      """;
+  /** Step 1 gives each message a bit mask of the spans that contain its day. */
+  private static final SqlTemplate MESSAGES =
+      new SqlTemplate(
+          """
+          SELECT *, ${spansByDay}[day - DATE '${firstDay}' + 1]::BIGINT AS in_spans,
+            ${isLinked} AS is_linked, ${unitSize} AS unit_size,
+            if(is_linked, _weight, _share) AS unit_weight
+          FROM ${messages}
+          """);
 
   /**
-   * A unit is a linked installation, or the unlinked nodes of a day that are alike, so that the
-   * memory does not grow with each message. Its answer about a feature has the spans with a "no" in
-   * the lower 32 bits, and those with a "yes" above them.
+   * Step 2 merges messages into units, so that the memory does not grow with each message. A unit
+   * is an installation with lasting ids, or all other nodes of one day that have the same answers.
    */
-  private static final String UNITS =
-      """
-      SELECT is_linked, is_linked AND NOT _short_lived AS lasting, _short_lived,
-        (max(day) - DATE '1970-01-01') // if(lasting, %1$s, 1) AS stretch,
-        any_value(_installation) AS _installation,
-        bit_or(in_spans) AS seen, %2$s AS answers, if(is_linked, 1, count(*)) AS alike,
-        alike * avg(unit_size) AS sizes, alike * avg(unit_weight) AS weights
-      FROM (%3$s) GROUP BY is_linked, _short_lived, if(is_linked, _installation, %4$s)
-      """;
+  private static final SqlTemplate UNITS =
+      new SqlTemplate(
+          """
+          SELECT is_linked, is_linked AND NOT _short_lived AS lasting, _short_lived,
+            (max(day) - DATE '1970-01-01') // if(lasting, ${daysOfIds}, 1) AS interval_number,
+            any_value(_installation) AS _installation,
+            bit_or(in_spans) AS seen, ${answers} AS answers, if(is_linked, 1, count(*)) AS alike,
+            alike * avg(unit_size) AS sizes, alike * avg(unit_weight) AS weights
+          FROM (${messages})
+          GROUP BY is_linked, _short_lived, if(is_linked, _installation, ${dayAndAnswers})
+          """);
 
+  /**
+   * A unit's answer about one feature, as a bit mask. The lower 32 bits are the spans with a
+   * message that shows no use, and the upper bits are the spans with a message that shows a use.
+   */
   private static final String ANSWER = "bit_or(in_spans << 32 * (%s)::TINYINT)";
 
-  private static final String SQL =
-      """
-      SELECT place, span, is_linked, lasting, stretch, _short_lived, is_counted, sum(n), sum(s), sum(w),
-        sum(n) FILTER (tells), sum(s) FILTER (tells), sum(w) FILTER (tells),
-        sum(n) FILTER (uses), sum(s) FILTER (uses), sum(w) FILTER (uses)
-      FROM (
-        SELECT *, (answer >> 32 >> span) & 1 = 1 AS uses, uses OR (answer >> span) & 1 = 1 AS tells
-        FROM (
-          SELECT place, is_linked, lasting, stretch, _short_lived, is_counted, seen, answer,
-            sum(alike) AS n, sum(sizes) AS s, sum(weights) AS w
-          FROM (SELECT *, NOT is_linked OR lasting OR %s AS is_counted, unnest(%s) AS place, unnest(answers) AS answer FROM (%s))
-          GROUP BY ALL),
-          range(%s) spans(span)
-        WHERE (seen >> span) & 1 = 1)
-      GROUP BY 1, 2, 3, 4, 5, 6, 7
-      """;
+  /** Step 3 makes one row for each feature of a unit, and adds up the units with equal answers. */
+  private static final SqlTemplate BY_ANSWER =
+      new SqlTemplate(
+          """
+          SELECT feature, is_linked, lasting, interval_number, _short_lived, is_counted, seen, answer,
+            sum(alike) AS n, sum(sizes) AS size, sum(weights) AS weight
+          FROM (
+            SELECT *, NOT is_linked OR lasting OR ${isActive} AS is_counted,
+              unnest(${features}) AS feature, unnest(answers) AS answer
+            FROM (${units}))
+          GROUP BY ALL
+          """);
+
+  /**
+   * Step 4 reads each span's bits, and counts all units, the units that report the feature's field,
+   * and the users. Each row is a {@link Found}.
+   */
+  private static final SqlTemplate BY_SPAN =
+      new SqlTemplate(
+          """
+          SELECT feature, span, is_linked, lasting, interval_number, _short_lived, is_counted,
+            sum(n), sum(size), sum(weight),
+            sum(n) FILTER (reports), sum(size) FILTER (reports), sum(weight) FILTER (reports),
+            sum(n) FILTER (uses), sum(size) FILTER (uses), sum(weight) FILTER (uses)
+          FROM (
+            SELECT *, (answer >> 32 >> span) & 1 = 1 AS uses,
+              uses OR (answer >> span) & 1 = 1 AS reports
+            FROM (${byAnswer}), range(${spanCount}) spans(span)
+            WHERE (seen >> span) & 1 = 1)
+          GROUP BY 1, 2, 3, 4, 5, 6, 7
+          """);
 
   private record Key(int feature, int span) {}
 
-  /** A period of ids for lasting installations, and a day for all others; both count from 1970. */
-  private record Stretch(boolean isLinked, boolean isLasting, long number) {
+  /**
+   * An interval within which nobody is counted twice: a period of ids for lasting installations,
+   * and one day for all others. Both kinds are numbered from the year 1970.
+   */
+  private record Interval(boolean isLinked, boolean isLasting, long number) {
 
     long period() {
       return isLasting ? number : number / DaySpan.DAYS_OF_IDS;
@@ -82,17 +108,18 @@ public final class FeatureUsers {
   }
 
   private record Found(
-      Key key, Stretch stretch, boolean isShortLived, boolean isCounted, Users users) {}
+      Key key, Interval interval, boolean isShortLived, boolean isCounted, Users users) {}
 
   private final Map<Key, List<Found>> found = new HashMap<>();
   private final List<DaySpan> spans;
   private final ActiveInstallations active;
 
   /**
-   * Reads the messages.
+   * Reads the messages, and counts the users of all features in all spans.
    *
-   * @param features whether a message shows a use, as SQL; NULL if it cannot tell
-   * @param spans at most 31, within {@link Messages#RECENT} days and today
+   * @param features for each feature, an SQL condition that is true if a message shows a use, and
+   *     NULL if the message lacks the field
+   * @param spans at most 31 spans, within the last {@link Messages#RECENT} days and today
    */
   public FeatureUsers(
       Messages messages, ActiveInstallations active, List<String> features, List<DaySpan> spans)
@@ -102,21 +129,32 @@ public final class FeatureUsers {
     var last = messages.shown().to();
     var read =
         new DaySpan(spans.stream().map(DaySpan::from).min(LocalDate::compareTo).orElse(last), last);
-    var isNodes = active.among() == Among.NODES;
-    // No installation outlives its ids, so only those of one period have to be in memory.
+    var isNodes = active.among() == CountingUnit.NODES;
+    // No installation is recognized after its ids change, so the periods of ids are read one by
+    // one, which saves memory.
     for (var ids : read.byIds()) {
       var view = messages.during(ids);
       var rows =
-          MESSAGES.formatted(
-              ids.dates().stream().map(this::spansWith).toList(),
-              ids.from(),
-              isNodes ? "false" : "_linked",
-              isNodes ? "1" : "_max_weight",
-              view);
-      for (var some : Expressions.split(features)) {
-        var alike = Links.key("day, " + String.join(", ", some.values()));
-        var units = UNITS.formatted(DaySpan.DAYS_OF_IDS, some.list(ANSWER), rows, alike);
-        var sql = SQL.formatted(active.isCounted(), some.places(), units, this.spans.size());
+          MESSAGES
+              .with("spansByDay", ids.dates().stream().map(this::spansWith).toList())
+              .with("firstDay", ids.from())
+              .with("isLinked", isNodes ? "false" : "_linked")
+              .with("unitSize", isNodes ? "1" : "_max_weight")
+              .with("messages", view);
+      for (var chunk : ExpressionChunk.split(features)) {
+        var units =
+            UNITS
+                .with("daysOfIds", DaySpan.DAYS_OF_IDS)
+                .with("answers", chunk.list(ANSWER))
+                .with("messages", rows.sql())
+                .with("dayAndAnswers", Links.key("day, " + String.join(", ", chunk.values())));
+        var byAnswer =
+            BY_ANSWER
+                .with("isActive", active.isCounted())
+                .with("features", chunk.places())
+                .with("units", units.sql());
+        var sql =
+            BY_SPAN.with("byAnswer", byAnswer.sql()).with("spanCount", this.spans.size()).sql();
         for (var row : Records.of(Found.class, view.derive(sql))) {
           found.computeIfAbsent(row.key(), none -> new ArrayList<>()).add(row);
         }
@@ -124,45 +162,57 @@ public final class FeatureUsers {
     }
   }
 
-  /** A bit for each span that has a day. */
+  /** Returns a bit mask of the spans that contain a day. */
   private int spansWith(LocalDate day) {
     return IntStream.range(0, spans.size())
         .map(at -> spans.get(at).contains(day) ? 1 << at : 0)
         .sum();
   }
 
-  /** The users of the feature at a place, in one of the spans. */
+  /**
+   * Returns the users of a feature. Both the feature's index and the span refer to the lists that
+   * were passed to the constructor.
+   */
   public Users of(int feature, DaySpan span) {
     var users = busiest(rows(feature, span).stream(), span);
     var week = active.week();
     if (span.equals(week)) {
       var total =
-          active.among() == Among.NODES ? (double) active.all().nodes() : active.all().atMost();
+          active.among() == CountingUnit.NODES
+              ? (double) active.all().nodes()
+              : active.all().atMost();
       return users.scaledTo(total);
     }
-    // A longer span has no fewer users than its last week.
+    // A span that includes the last week must not show fewer users than that week.
     return span.contains(week) && spans.contains(week) ? users.max(of(feature, week)) : users;
   }
 
-  /** Returns the short-lived users. */
+  /** Returns the users of a feature that are short-lived installations. */
   public Users.Part shortLived(int feature, DaySpan span) {
     return busiest(rows(feature, span).stream().filter(Found::isShortLived), span).using();
   }
 
-  /** Returns the short-lived users of the last 7 days that are not active, on their busiest day. */
+  /**
+   * Returns the short-lived users of the last 7 days that are not counted as active, on the day
+   * that had most of them.
+   */
   public Users.Part uncounted(int feature) {
     var others = rows(feature, active.week()).stream().filter(row -> !row.isCounted());
     return atATime(others.toList()).using();
   }
 
-  /** One that has just restarted with new ids looks short-lived, so periods are never added. */
+  /**
+   * Returns the counts of the busiest period of ids, plus the nodes without lasting ids of the
+   * busiest day. Periods are never added up, because an installation that has restarted with new
+   * ids would be counted twice.
+   */
   private Users busiest(Stream<Found> rows, DaySpan span) {
     var isWeek = span.equals(active.week());
     var all = rows.filter(row -> !isWeek || row.isCounted()).toList();
-    var unlinked = all.stream().filter(row -> !row.stretch().isLinked()).toList();
+    var unlinked = all.stream().filter(row -> !row.interval().isLinked()).toList();
     return all.stream()
-        .filter(row -> row.stretch().isLinked())
-        .collect(groupingBy(row -> row.stretch().period()))
+        .filter(row -> row.interval().isLinked())
+        .collect(groupingBy(row -> row.interval().period()))
         .values()
         .stream()
         .map(
@@ -174,29 +224,35 @@ public final class FeatureUsers {
         .plus(atATime(unlinked));
   }
 
-  /** The lasting ones, and the others of their busiest day. */
+  /** Adds the lasting installations to the busiest single day of all other installations. */
   private static Users atATime(List<Found> rows) {
     var largest = new HashMap<Boolean, Users>();
     rows.stream()
-        .collect(toMap(Found::stretch, Found::users, Users::plus))
-        .forEach((stretch, users) -> largest.merge(stretch.isLasting(), users, Users::max));
+        .collect(toMap(Found::interval, Found::users, Users::plus))
+        .forEach((interval, users) -> largest.merge(interval.isLasting(), users, Users::max));
     return largest.values().stream().reduce(Users.NONE, Users::plus);
   }
 
-  /** Whether there are users in stretches that nothing links, who may or may not be the same. */
+  /**
+   * Returns whether a feature has users in several intervals that no id links. These users may or
+   * may not be the same, so their count is only a lower bound.
+   */
   public boolean isLowerBound(int feature, DaySpan span) {
-    var stretches =
+    var intervals =
         rows(feature, span).stream()
             .filter(row -> row.users().using().count() > 0)
-            .map(Found::stretch)
+            .map(Found::interval)
             .distinct()
             .toList();
-    var periods = stretches.stream().filter(Stretch::isLinked).map(Stretch::period);
-    var days = stretches.stream().filter(stretch -> !stretch.isLasting()).map(Stretch::number);
+    var periods = intervals.stream().filter(Interval::isLinked).map(Interval::period);
+    var days = intervals.stream().filter(interval -> !interval.isLasting()).map(Interval::number);
     return periods.distinct().count() > 1 || days.distinct().count() > 1;
   }
 
-  /** Whether any installation, or any unlinked node, has never reported the feature's field. */
+  /**
+   * Returns whether some installation, or some node without a lasting id, has never reported the
+   * feature's field in this span.
+   */
   public boolean hasSilent(int feature, DaySpan span) {
     return rows(feature, span).stream()
         .anyMatch(row -> row.users().reporting().seen() < row.users().all().seen());

@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.ServiceColumns;
+import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -17,57 +18,91 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of a product, each with its installation. Beside the stored columns, a row has
+ * A view of a product's messages that assigns each message to its installation. A message is
+ * <em>linked</em> if lasting ids identify its installation. Besides the stored columns, a row has
  * these:
  *
  * <ul>
- *   <li>{@code _linked}: whether lasting ids tell its installation. If not, the message stands for
- *       itself, and nothing connects it with another day.
- *   <li>{@code _installation}: a number for the installation while its ids stay the same, or for
- *       the message if it is not linked.
- *   <li>{@code _weight}, {@code _max_weight}: how many installations that number stands for, at
- *       least and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of three.
- *   <li>{@code _share}: the node's part of that weight. Its sum over any nodes of a day is a lower
- *       bound of their installations.
+ *   <li>{@code _linked}: whether the message is linked. If not, nothing connects the message with
+ *       another day.
+ *   <li>{@code _installation}: a number for the installation, valid until the ids change. An
+ *       unlinked message has a number of its own.
+ *   <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at
+ *       least and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of a
+ *       cluster of three.
+ *   <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a
+ *       lower bound of their installations.
  *   <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The
- *       number of different slots, plus the shares of the nodes without one, is a lower bound too,
- *       and exact in a fleet of up to that many clusters. Unlike an exact distinct count, it costs
- *       little more than a sum.
+ *       number of different slots, plus the shares of the nodes without a slot, is a lower bound
+ *       too, and is exact up to that many clusters. Unlike an exact distinct count, it costs little
+ *       more than a sum.
  *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
  *       seen on no other day. Soon after a change of ids, {@link Returners} are exempt.
- *   <li>{@code _is_coarse}: whether its numbers may be rounded down.
- *   <li>{@code _stated_size}: the nodes of its installation, if the message knows.
- *   <li>{@code _first_day}, {@code _last_day}: of a linked node with these ids, and {@code _began}:
- *       whether it had been up for less than a day on the first.
- *   <li>{@code _current_day}: the last day of a linked node that is still part of its installation.
+ *   <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
+ *   <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
+ *   <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with
+ *       these ids.
+ *   <li>{@code _began}: whether that node had been up for less than a day on its first day.
+ *   <li>{@code _current_day}: the last day of a linked node that still belongs to its installation,
+ *       and NULL for a node that has left.
  * </ul>
  */
 public final class Messages {
 
-  /** For how many days after its last report an installation is active. */
+  /** The number of days after its last report for which an installation counts as active. */
   public static final int ACTIVE_DAYS = 7;
 
-  /** How far back any figure reads the messages themselves. */
+  /**
+   * The number of days for which figures read single messages. Older days are read only as cached
+   * summaries.
+   */
   public static final int RECENT = 90;
 
-  /** How many values {@code _slot} has, from 0. */
+  /** The number of values of the column {@code _slot}, which are counted from 0. */
   public static final int SLOTS = 1024;
 
-  /** A number for a node, as SQL. Copies that share an id are two nodes if their labels differ. */
+  /**
+   * An SQL expression that gives each node a number. Clones that share an id are two nodes if their
+   * service labels differ.
+   */
   public static final String NODE = Links.key("node, " + ServiceColumns.SERVICE);
 
-  /** Whether a message is from the first day of its process. */
-  static final String IS_YOUNG = "coalesce(uptime < 86400, false)";
+  /** An SQL condition that is true if a message's server had been up for less than a day. */
+  static final String IS_IN_FIRST_DAY = "coalesce(uptime < 86400, false)";
 
-  private static final String VIEW =
-      """
-      SELECT m.*, _key IS NOT NULL AS _linked, coalesce(_key, %1$s) AS _installation,
-        coalesce(_own_weight, %2$s) AS _weight, coalesce(_own_weight, %3$s) AS _max_weight,
-        coalesce(_own_share, %2$s) AS _share, _slot,
-        coalesce(_was_brief, %4$s) AS _short_lived, %5$s AS _is_coarse,
-        %6$s AS _stated_size, _first_day, _last_day, _began, _current_day
-      FROM %7$s m LEFT JOIN %8$s ON CASE WHEN %10$s THEN %9$s END = _member
-      """;
+  /**
+   * Joins each message with its node in the {@link Roster}. An unlinked message finds no such row,
+   * and falls back to what the message itself reveals.
+   */
+  private static final SqlTemplate VIEW =
+      new SqlTemplate(
+          """
+          SELECT m.*, _key IS NOT NULL AS _linked,
+            coalesce(_key, ${messageKey}) AS _installation,
+            coalesce(_own_weight, ${minShare}) AS _weight,
+            coalesce(_own_weight, ${maxShare}) AS _max_weight,
+            coalesce(_own_share, ${minShare}) AS _share,
+            _slot,
+            coalesce(_was_brief, ${isInFirstDay}) AS _short_lived,
+            ${isCoarse} AS _is_coarse,
+            ${clusterSize} AS _stated_size,
+            _first_day, _last_day, _began, _current_day
+          FROM ${messages} m
+          LEFT JOIN ${roster} ON CASE WHEN ${mayBeLinked} THEN ${node} END = _member
+          """);
+
+  /**
+   * Lists the nodes that had been up for a day and reported in the week before the last day, with
+   * today's ids, but are in none of the latest messages.
+   */
+  private static final SqlTemplate SILENT_NODES =
+      new SqlTemplate(
+          """
+          SELECT node FROM ${week}
+          WHERE day < DATE '${lastDay}' AND uptime >= 86400
+            AND day >= greatest(DATE '${lastDay}' - ${activeDays}, DATE '${firstDayOfIds}')
+          EXCEPT SELECT node FROM ${latest}
+          """);
 
   private final Product product;
   private final Days source;
@@ -80,10 +115,10 @@ public final class Messages {
   private @Nullable Returners returners;
 
   /**
-   * Reads only a sample yet.
+   * Creates the view. The constructor reads only a sample of the messages.
    *
-   * @param span the stored days that are over, or today if there is no other
-   * @param shown these days, and today if the figures may show it
+   * @param span the stored days that are over, or today if no other day is stored
+   * @param shown the same days, and today if the figures may show an unfinished day
    */
   public Messages(Product product, Days source, DaySpan span, DaySpan shown, LocalDate today)
       throws SQLException {
@@ -91,40 +126,47 @@ public final class Messages {
     this.source = source;
     this.span = span;
     this.shown = shown;
-    // A product that has been silent for longer is shown as it was in its last week.
+    // A product that has not reported for over a week is shown as it was in its last week.
     var isSilent = shown.to().isBefore(today.minusDays(ACTIVE_DAYS));
     this.end = isSilent || !span.to().isBefore(today) ? span.to() : today.minusDays(1);
     this.yesterday = today.minusDays(1);
-    this.identity = NodeIdentity.of(product, source.during(lately(ACTIVE_DAYS)));
+    this.identity = NodeIdentity.of(product, source.during(lastDays(ACTIVE_DAYS)));
   }
 
   Product product() {
     return product;
   }
 
-  /** The stored days that are over, or today if there is no other. */
+  /** Returns the stored days that are over, or today if no other day is stored. */
   public DaySpan span() {
     return span;
   }
 
-  /** The {@link #span}, and today if the figures may show it. */
+  /** Returns the {@link #span}, extended to today if the figures may show an unfinished day. */
   public DaySpan shown() {
     return shown;
   }
 
-  /** The day from which "the last 7 days" count back: yesterday, if anybody is active. */
+  /**
+   * Returns the day from which "the last 7 days" count back. That is yesterday, unless the product
+   * has no active installation or has only today's messages.
+   */
   public LocalDate end() {
     return end;
   }
 
-  /** The day on which support is judged. Support ends whether or not anybody reports. */
+  /**
+   * Returns the date against which end-of-support dates are compared. It is never earlier than
+   * yesterday, because support also ends for a product that no longer reports.
+   */
   public LocalDate present() {
     return end.isAfter(yesterday) ? end : yesterday;
   }
 
   /**
-   * Returns the latest day of a span whose messages cannot be read. A span that begins or ends with
-   * the readable days may have been cut short by such a gap, so it counts as reaching further.
+   * Returns the latest day of a span whose messages cannot be read. If the span touches the first
+   * or the last readable day, an unreadable day may have cut it short, so the search then extends
+   * beyond that end.
    */
   public Optional<LocalDate> lastGap(DaySpan days) {
     var from = days.from().isAfter(span.from()) ? days.from() : days.to().minusDays(RECENT);
@@ -132,24 +174,31 @@ public final class Messages {
     return source.gaps().stream().filter(new DaySpan(from, to)::contains).max(LocalDate::compareTo);
   }
 
-  /** So many days up to the {@link #end}, as far as they are stored, and today if it is shown. */
-  public DaySpan lately(int days) {
+  /**
+   * Returns the given number of days up to the {@link #end}, as far as they are stored, and also
+   * today if the figures show it.
+   */
+  public DaySpan lastDays(int days) {
     return new DaySpan(end.minusDays(days - 1L), shown.to()).and(shown).orElseThrow();
   }
 
-  /** The unfinished day, if it is shown after one that is over. */
+  /** Returns today's date if the figures show that unfinished day in addition to a finished day. */
   public Optional<LocalDate> today() {
     return Optional.of(shown.to()).filter(span.to()::isBefore);
   }
 
-  /** Whether each node of a cluster stands for an equal part of it, and not only its leader. */
+  /**
+   * Returns whether each node of a cluster counts as an equal share of it. If not, only the leader
+   * counts for the cluster.
+   */
   public boolean arePeers() {
     return identity.hasPeers();
   }
 
   /**
-   * Counts the lasting nodes that reported in the week before the last day, but not since. Returns
-   * an empty value if ids cannot tell, as on the day on which they change.
+   * Counts the nodes that had been up for a day and reported in the week before the last day, but
+   * have not reported since. Returns an empty value if no id links these days, as on the day on
+   * which ids change.
    */
   public OptionalLong silentNodes() throws SQLException {
     var last = span.to();
@@ -157,52 +206,54 @@ public final class Messages {
     if (!product.hasNodes() || !product.idsOutliveProcess() || !last.isAfter(idsFrom)) {
       return OptionalLong.empty();
     }
-    var earlier =
-        stored(lately(ACTIVE_DAYS + 1))
-            .where(
-                "day < DATE '%1$s' AND day >= greatest(DATE '%1$s' - %2$s, DATE '%3$s') AND uptime >= 86400"
-                    .formatted(last, ACTIVE_DAYS, idsFrom));
-    var sql =
-        "SELECT node FROM %s EXCEPT SELECT node FROM %s"
-            .formatted(earlier, stored(new DaySpan(last, shown.to())));
-    return OptionalLong.of(earlier.derive(sql).count());
+    var week = stored(lastDays(ACTIVE_DAYS + 1));
+    var query =
+        SILENT_NODES
+            .with("week", week)
+            .with("lastDay", last)
+            .with("activeDays", ACTIVE_DAYS)
+            .with("firstDayOfIds", idsFrom)
+            .with("latest", stored(new DaySpan(last, shown.to())));
+    return OptionalLong.of(week.derive(query.sql()).count());
   }
 
   /**
-   * Returns the stored messages of the active days, but of a node with a lasting id only the
-   * latest. Copies that share an id are separate nodes if their labels differ.
+   * Returns the stored messages of the last 7 days, but only the latest message of each node that
+   * has an id. Clones that share an id are separate nodes if their service labels differ.
    */
   public Relation latestOfEachNode() throws SQLException {
-    var week = stored(lately(ACTIVE_DAYS));
+    var week = stored(lastDays(ACTIVE_DAYS));
     return week.derive(
         "FROM %s QUALIFY NOT (%s) OR day = max(day) OVER (PARTITION BY node, %s)"
             .formatted(week, NodeIdentity.HAS_ID, ServiceColumns.SERVICE));
   }
 
-  /** Messages without the columns of this view, which are cheaper to read. */
+  /** Returns messages without the columns that this view adds, which makes them cheaper to read. */
   public Relation stored(DaySpan days) throws SQLException {
     return source.during(days);
   }
 
-  /** The view of some days. */
+  /** Returns the messages of a span, with the columns that this view adds. */
   public Relation during(DaySpan days) throws SQLException {
     var parts = new ArrayList<String>();
     for (var part : days.byIds()) {
       var roster = roster(part.from());
-      // A peer is linked in all its messages or in none, but another node may change its role.
+      // Gossip is slow to read, and only needed for the share of an unlinked message that has ids.
       var unlinked = roster.hasUnlinkedIds() ? identity : identity.withoutGossip();
+      // A peer is linked in all its messages or in none, but another node may change its role.
+      var mayBeLinked = identity.hasPeers() ? "true" : identity.isLinked();
       parts.add(
-          VIEW.formatted(
-              Links.key("node, day"),
-              unlinked.share().least(),
-              unlinked.share().most(),
-              IS_YOUNG,
-              identity.isCoarse(),
-              identity.size(),
-              source.during(part),
-              roster.nodes(),
-              NODE,
-              identity.hasPeers() ? "true" : identity.isLinked()));
+          VIEW.with("messageKey", Links.key("node, day"))
+              .with("minShare", unlinked.share().least())
+              .with("maxShare", unlinked.share().most())
+              .with("isInFirstDay", IS_IN_FIRST_DAY)
+              .with("isCoarse", identity.isCoarse())
+              .with("clusterSize", identity.size())
+              .with("messages", source.during(part))
+              .with("roster", roster.nodes())
+              .with("mayBeLinked", mayBeLinked)
+              .with("node", NODE)
+              .sql());
     }
     return source.during(days.last(1)).derive(String.join(" UNION ALL BY NAME ", parts));
   }
@@ -218,7 +269,9 @@ public final class Messages {
   }
 
   /**
-   * Only the latest change of ids is bridged. Earlier periods are long enough to tell who lasts.
+   * Returns the installations that are expected to look short-lived only because their ids have
+   * changed. Only the latest period of ids needs this estimate, because earlier periods are long
+   * enough to show which installations last.
    */
   Returners returners(DaySpan days) throws SQLException {
     if (!identity.hasLastingIds() || !DaySpan.ofIds(span.to()).contains(days.from())) {
@@ -230,7 +283,10 @@ public final class Messages {
     return returners;
   }
 
-  /** The rows of some queries that read this view as {@code messages}, and group it by day. */
+  /**
+   * Runs queries that read this view under the name {@code messages} and group it by day. The rows
+   * may come from a cache.
+   */
   public <T extends Days.Daily> List<T> daily(Class<T> type, DaySpan days, List<String> queries)
       throws SQLException {
     return source.daily(
@@ -238,8 +294,8 @@ public final class Messages {
   }
 
   /**
-   * The rows of a query that reads only the unlinked messages, with their weights, and groups them
-   * by day.
+   * Runs a query that groups by day, on the messages without lasting ids. The query reads them as
+   * {@code messages}, with the columns {@code _weight} and {@code _max_weight}.
    */
   public <T extends Days.Daily> List<T> dailyUnlinked(Class<T> type, DaySpan days, String query)
       throws SQLException {
@@ -265,7 +321,10 @@ public final class Messages {
         });
   }
 
-  /** The rows of a query that reads the {@link #stored} messages, and groups them by day. */
+  /**
+   * Runs a query that groups by day, on the {@link #stored} messages, which it reads as {@code
+   * messages}.
+   */
   public <T extends Days.Daily> List<T> dailyStored(Class<T> type, DaySpan days, String query)
       throws SQLException {
     return source.daily(
@@ -273,9 +332,9 @@ public final class Messages {
   }
 
   /**
-   * The rows of a query that reads the table {@code installations} of a {@link Roster}.
+   * Runs a query that reads a {@link Roster}'s table under the name {@code installations}.
    *
-   * @param days of one period of ids, from its first stored day
+   * @param days a span within one period of ids that begins with that period's first stored day
    */
   public <T> List<T> ofInstallations(Class<T> type, DaySpan days, String query)
       throws SQLException {
@@ -286,11 +345,14 @@ public final class Messages {
         part -> read(type, "installations", roster(part.from()).installations(), List.of(query)));
   }
 
-  /** Cached rows hold only while the view has this definition. */
+  /**
+   * Returns the SQL that defines this view. It is a part of each cache key, so that rows from
+   * another definition are not reused.
+   */
   private String definition() {
     return String.join(
         " ",
-        VIEW,
+        VIEW.text(),
         Roster.DEFINITION,
         identity.isLinked(),
         identity.standsForCluster(),

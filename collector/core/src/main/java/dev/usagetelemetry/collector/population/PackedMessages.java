@@ -18,10 +18,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The days of a product in their Parquet files. It opens only those that a query needs. */
+/** Reads a product's days from their Parquet files, and opens only the files that a query needs. */
 public final class PackedMessages implements Days {
 
-  /** Files of up to this size together are read once, and many queries read a copy in memory. */
+  /**
+   * If files have less than this size together, they are copied into memory once, and all queries
+   * read that copy.
+   */
   private static final long SMALL_BYTES = 2_000_000;
 
   private final Connection connection;
@@ -29,7 +32,7 @@ public final class PackedMessages implements Days {
   private final NavigableMap<LocalDate, Path> files;
   private final Map<List<Path>, Relation> views = new HashMap<>();
 
-  /** For at least one file. */
+  /** Creates the reader. The map must contain at least one file. */
   public PackedMessages(
       Connection connection, Product product, NavigableMap<LocalDate, Path> files) {
     this.connection = connection;
@@ -37,7 +40,7 @@ public final class PackedMessages implements Days {
     this.files = new TreeMap<>(files);
   }
 
-  /** Files by the days that they are named after. */
+  /** Indexes Parquet files by the date in their names. */
   public static NavigableMap<LocalDate, Path> byDay(List<Path> files) {
     var days = new TreeMap<LocalDate, Path>();
     files.forEach(
@@ -48,8 +51,9 @@ public final class PackedMessages implements Days {
   }
 
   /**
-   * Leaves out the days after today, which a wrong clock has stored, and the products that have no
-   * other day. A message of such a day would stay its node's latest until that day arrives.
+   * Removes the files of days after today, which only a wrong clock can have stored, and the
+   * products that have no other file. A message of such a day would stay its node's latest until
+   * that day arrives.
    *
    * @param files Parquet files by the id of their product
    */
@@ -63,9 +67,9 @@ public final class PackedMessages implements Days {
   }
 
   /**
-   * The view of these days, of which those before today are over.
+   * Creates the view of these files in which the days before {@code today} count as finished.
    *
-   * @param source these days, or a cache around them
+   * @param source this object, or a cache around it
    */
   public Messages until(LocalDate today, Days source) throws SQLException {
     var last = requireNonNullElse(files.lowerKey(today), files.lastKey());
@@ -77,7 +81,10 @@ public final class PackedMessages implements Days {
         today);
   }
 
-  /** It has a column for each field of the product, so the same SQL fits any days. */
+  /**
+   * Returns the messages of a span. The result has a column for each field of the product, even if
+   * the files lack it, so the same SQL works for all days.
+   */
   @Override
   public Relation during(DaySpan span) throws SQLException {
     var wanted = in(span);
@@ -86,7 +93,8 @@ public final class PackedMessages implements Days {
     }
     var period = DaySpan.ofIds(wanted.lastKey());
     var read = period.contains(wanted.firstKey()) && isSmall(in(period)) ? in(period) : wanted;
-    // Even the wanted files may have other days, if somebody has renamed one.
+    // The rows are filtered in any case, because a file that somebody has renamed contains other
+    // days.
     return view(read)
         .where(
             "day BETWEEN DATE '%s' AND DATE '%s'".formatted(wanted.firstKey(), wanted.lastKey()));

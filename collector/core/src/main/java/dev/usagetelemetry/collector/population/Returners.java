@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.population;
 
+import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -7,16 +8,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Bridges a change of ids. A server that restarts daily, or a laptop, is known to last only once it
- * has been seen on two days, so it looks short-lived again when it gets a new id.
+ * Estimates how many lasting installations look short-lived only because all ids have changed. A
+ * laptop, or a server that restarts daily, is known to last only after it has been seen on two days
+ * with the same id.
  *
- * <p>The old ids tell how many such returners to expect. This class takes the same days of the week
- * before the change, and counts the known installations that would have looked short-lived if the
- * ids had changed then. On each day after the change, that many short-lived installations count as
- * lasting. Which of them really are returners is not known.
+ * <p>The old ids show how many such returners to expect. This class takes the same weekdays before
+ * the change, and counts the known installations that would have looked short-lived if the ids had
+ * changed then. On each day after the change, that many short-lived installations count as lasting.
+ * Which installations really are returners is not known.
  *
- * @param byDay the returners to expect, by the days since the change
- * @param onlyAfterChange how many of them have not reported under their old ids in the last 7 days
+ * @param byDay the number of returners to expect, by the number of days since the change
+ * @param onlyAfterChange how many returners have not reported with their old ids in the last 7 days
  */
 record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
 
@@ -27,19 +29,35 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
 
   private static final int WEEK = 7;
 
-  /** The installations of a period that were seen on exactly these of its last days. */
+  /**
+   * The number of installations that share one pattern of reporting days. In the masks {@code days}
+   * and {@code oldDays}, each bit is a day with a report, or with a report after at least a day of
+   * uptime.
+   */
   private record Attendance(long days, long oldDays, boolean wasSeenEarlier, long installations) {}
 
-  /** The days that {@link Attendance} has a bit for: the bridged days, and a week to spare. */
+  /**
+   * The number of days in the bit masks of {@link Attendance}: the two weeks that are estimated,
+   * and one more week in case days are missing.
+   */
   private static final int WINDOW = MAX_DAYS + WEEK;
 
-  private static final String SQL =
-      """
-      SELECT (days >> %1$s)::BIGINT, (old_days >> %1$s)::BIGINT, days <> days >> %1$s << %1$s, count(*)
-      FROM installations WHERE weight > 0 GROUP BY 1, 2, 3
-      """;
+  /**
+   * Groups a roster's installations by their reporting days in the window, which leaves out the
+   * period's first days. Each row is an {@link Attendance}.
+   */
+  private static final SqlTemplate ATTENDANCE =
+      new SqlTemplate(
+          """
+          SELECT (days >> ${skippedDays})::BIGINT, (old_days >> ${skippedDays})::BIGINT,
+            days <> days >> ${skippedDays} << ${skippedDays} AS was_seen_earlier, count(*)
+          FROM installations WHERE weight > 0 GROUP BY 1, 2, 3
+          """);
 
-  /** Reads the period before the latest change of ids, unless that change is long ago. */
+  /**
+   * Makes the estimate from the period before the latest change of ids. Returns {@link #NONE} if
+   * that change was more than two weeks ago.
+   */
   static Returners of(Messages messages) throws SQLException {
     var change = DaySpan.ofIds(messages.span().to()).from();
     var bridged = new DaySpan(change, messages.span().to()).days();
@@ -50,9 +68,12 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
     var window = before.last(WINDOW);
     var rows =
         messages.ofInstallations(
-            Attendance.class, before, SQL.formatted(before.days() - window.days()));
+            Attendance.class,
+            before,
+            ATTENDANCE.with("skippedDays", before.days() - window.days()).sql());
     var stored = rows.stream().mapToLong(Attendance::days).reduce(0, (some, more) -> some | more);
-    // The same weekdays are preferred. A short history or an outage may leave only the last days.
+    // The same weekdays give the best estimate. After an outage, or with a short history, only the
+    // last days before the change may be stored.
     var weeks = (bridged + WEEK - 1) / WEEK * WEEK;
     for (int ago : List.of(weeks, weeks + WEEK, bridged)) {
       var first = window.days() - ago;
@@ -79,7 +100,11 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
     return new Returners(byDay, onlyAfterChange);
   }
 
-  /** Returns SQL for the returners to expect on a day, which is given as its bit in a roster. */
+  /**
+   * Returns an SQL expression for the number of returners to expect on a day.
+   *
+   * @param dayBit an SQL expression for that day's bit in the masks of a {@link Roster}
+   */
   String onDay(String dayBit) {
     return byDay.entrySet().stream()
         .map(day -> " WHEN %s THEN %s".formatted(1L << day.getKey(), day.getValue()))

@@ -1,22 +1,24 @@
 package dev.usagetelemetry.collector.population;
 
 /**
- * The users of one feature in some days; too exact to be shown.
+ * The exact counts of one feature's users in a span of days. They must pass the threshold for small
+ * groups before they are shown.
  *
- * @param all who reported in these days
- * @param reporting those of them whose messages have the feature's field
- * @param users those of these with a use
+ * @param all the installations that have reported in these days
+ * @param reporting the installations whose messages have the feature's field
+ * @param users the installations whose messages show a use
  */
 public record Users(Part all, Part reporting, Part users) {
 
   static final Users NONE = new Users(Part.NONE, Part.NONE, Part.NONE);
 
   /**
-   * Some of them.
+   * The size of a group of installations, in three measures.
    *
-   * @param seen how many linked installations and unlinked nodes they are
-   * @param size their number in the unit of the figure; a node may be a part of an installation
-   * @param installations a lower bound
+   * @param seen the number of installations with lasting ids, plus the number of nodes without
+   * @param size the number in the unit of the figure, in which a node may be a fraction of an
+   *     installation
+   * @param installations a lower bound of the number of installations
    */
   public record Part(long seen, double size, double installations) {
 
@@ -33,12 +35,18 @@ public record Users(Part all, Part reporting, Part users) {
           Math.max(installations, other.installations));
     }
 
-    /** Scaling up must not raise the lower bound, which decides whether a number is shown. */
+    /**
+     * Scales the size. The lower bound is never scaled up, because it decides whether a group is
+     * large enough to be shown.
+     */
     Part times(double factor) {
       return new Part(seen, size * factor, installations * Math.min(1, factor));
     }
 
-    /** Returns the size as a whole number. One worker of a cluster is not nobody. */
+    /**
+     * Returns the size as a whole number. It is at least 1 if any node was seen, even a worker that
+     * counts as no installation.
+     */
     public long count() {
       return Math.max(Long.signum(seen), Math.round(size));
     }
@@ -53,8 +61,8 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /**
-   * Scales these counts to the total of the active installations, which differs only where ids do
-   * not link all days. A larger total gets no more users than were seen, unless all are users.
+   * Scales these counts to the total of the active installations, which differs only if ids do not
+   * link all days. The users are scaled up only if everybody who reports the field is a user.
    */
   Users scaledTo(double total) {
     var factor = all.size == 0 || Math.abs(all.size - total) < 1e-6 ? 1 : total / all.size;
@@ -63,15 +71,15 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /**
-   * Returns the users. They are all who report only if all were seen to use the feature, or if that
-   * is one.
+   * Returns the users as a whole number. Rounding never turns "some" into "all": if an installation
+   * was seen without a use, the users stay at least 1 below the reporting installations.
    */
   public Part using() {
     var most = reporting.count() - (users.seen < reporting.seen ? 1 : 0);
     return new Part(users.seen, (double) Math.min(users.count(), most), users.installations);
   }
 
-  /** Whether any message has the field. */
+  /** Returns whether any message has the feature's field. */
   public boolean isReported() {
     return reporting.seen > 0;
   }

@@ -1,7 +1,8 @@
 /**
- * Who is counted. {@link dev.usagetelemetry.collector.population.Messages} gives each message its
- * installation, and {@link dev.usagetelemetry.collector.population.ActiveInstallations} picks those
- * of the last 7 days. Every figure and {@code query} read these two views.
+ * Decides who is counted. {@link dev.usagetelemetry.collector.population.Messages} assigns each
+ * message to its installation, and {@link
+ * dev.usagetelemetry.collector.population.ActiveInstallations} selects the installations of the
+ * last 7 days. All figures and the command {@code query} read these two views.
  */
 @NullMarked
 package dev.usagetelemetry.collector.population;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Puts the figures into tables. */
+/** Loads the figures into DuckDB tables, so that the command {@code query} can read them. */
 final class FigureTables {
 
   private FigureTables() {}
@@ -24,7 +24,10 @@ final class FigureTables {
     }
   }
 
-  /** With one statement, since one for each row takes longer than the figures do. */
+  /**
+   * Creates one table, and inserts all its rows with a single statement. One statement for each row
+   * would take longer than computing the figures.
+   */
   private static void create(Connection connection, Table table, List<Row> rows)
       throws SQLException {
     try (var statement = connection.createStatement()) {

@@ -19,10 +19,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Shows the messages as tables: one for each product, and one for all. */
+/**
+ * Creates the views with which {@code query} reads single messages: one for each product, and the
+ * view {@code nodes} for all products.
+ */
 final class NodeTables {
 
-  /** The field behind each column of the table of all nodes. */
+  /**
+   * For the columns of the view {@code nodes} that copy a field of the message, the name of that
+   * field.
+   */
   private static final Map<String, String> FIELDS =
       Map.of(
           "version", "version",
@@ -34,7 +40,10 @@ final class NodeTables {
           "container", "environment.isContainer",
           "kubernetes", "environment.isKubernetes");
 
-  /** All nodes of all products, with the fields that every product has. */
+  /**
+   * The definition of the view of all products' nodes, which has the fields that every product
+   * shares.
+   */
   static final Table NODES =
       new Table(
           "nodes",
@@ -75,10 +84,10 @@ final class NodeTables {
   private NodeTables() {}
 
   /**
-   * Creates them.
+   * Creates the views on a connection.
    *
-   * @param files Parquet files of each product
-   * @param withNodes whether the table of all nodes is needed, for which all days are read
+   * @param files the Parquet files of each product
+   * @param withNodes whether the view {@code nodes} is needed, which requires reading all days
    */
   static void create(
       Connection connection,
@@ -112,7 +121,10 @@ final class NodeTables {
     }
   }
 
-  /** Nodes with the id of their installation share it equally, however many of them are silent. */
+  /**
+   * Returns the SELECT of one product's rows in the view {@code nodes}. An installation's weight is
+   * divided equally among the nodes that reported on a day, however many others were silent.
+   */
   private static String select(Product product, Messages messages) throws SQLException {
     var rows = messages.during(messages.shown());
     var present = rows.columns();

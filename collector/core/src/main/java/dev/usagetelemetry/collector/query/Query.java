@@ -18,10 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Answers a query. Nobody can tell which nodes a row of free SQL is about, so hiding small groups
- * from its result would be a promise that another query breaks. Instead, a query reads only what
- * the page shows, unless it is for the owner of the whole fleet. It can read no other file, and
- * write none.
+ * Runs a user's SQL query. Small groups cannot be hidden reliably in the result of arbitrary SQL.
+ * So a query can read only the figures that the page shows, unless {@code --min-group 1} also
+ * allows it to read messages. It can read no other file, and write none.
  */
 public final class Query {
 
@@ -41,14 +40,16 @@ public final class Query {
   private final boolean hidesNothing;
 
   /**
-   * Reads nothing yet.
+   * Prepares to run queries, without reading any data.
    *
-   * @param figures makes them, if a query reads any
-   * @param threshold of the figures; it decides whether the messages may be read too
+   * @param figures computes the figures, and is called only if a query needs them
+   * @param threshold the threshold of the figures, which also decides whether single messages may
+   *     be read
    */
   public Query(
       Path scratch, Products products, Archive.Reading<Figures> figures, Threshold threshold) {
-    // SQL may always read the folder that DuckDB spills to, so no copy of a day may lie in it.
+    // DuckDB always lets SQL read its folder for temporary files, so queries get a folder of their
+    // own that holds no copy of stored messages.
     this.spill = scratch.resolve("query");
     this.products = products;
     this.figures = figures;
@@ -56,10 +57,11 @@ public final class Query {
   }
 
   /**
-   * Answers one.
+   * Runs one query, and returns its result.
    *
-   * @param files Parquet files of each product
-   * @throws IllegalArgumentException if it is not a query, or reads what is hidden
+   * @param files the Parquet files of each product
+   * @throws IllegalArgumentException if the SQL is not a single SELECT, or reads data that is
+   *     hidden
    */
   public ResultTable answer(String sql, Map<String, List<Path>> files, LocalDate today)
       throws SQLException {
@@ -87,7 +89,10 @@ public final class Query {
     }
   }
 
-  /** DuckDB can write only a SELECT as JSON. */
+  /**
+   * Rejects any SQL that is not exactly one SELECT. The check lets DuckDB serialize the statement
+   * as JSON, which it can do only for a SELECT.
+   */
   private static void requireSelect(Connection connection, String sql) throws SQLException {
     try (var statement =
         connection.prepareStatement(

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A query that comes with the collector.
+ * One of the named queries that are built into the collector.
  *
- * @param about the question that it answers
+ * @param about the question that the query answers
  */
 public record ReadyQuery(String name, String about, String sql) {
 
@@ -21,17 +21,18 @@ public record ReadyQuery(String name, String about, String sql) {
 
   private static final List<ReadyQuery> ALL = read();
 
-  /** All of them. */
   public static List<ReadyQuery> all() {
     return ALL;
   }
 
-  /** The one of this name, however it is typed. */
+  /** Finds a built-in query by its name, ignoring case and surrounding spaces. */
   public static Optional<ReadyQuery> named(String name) {
     return ALL.stream().filter(query -> query.name.equalsIgnoreCase(name.strip())).findFirst();
   }
 
-  /** Whether it reads single nodes. */
+  /**
+   * Returns whether the query reads the view of single nodes, which requires {@code --min-group 1}.
+   */
   public boolean needsNodes() {
     return Pattern.compile("\\bFROM nodes\\b").matcher(sql).find();
   }

@@ -9,19 +9,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a query. Texts from messages stay texts, wherever they are shown.
+ * The result of a query, which can be printed as a table or as CSV. Text from messages is escaped,
+ * so that neither a terminal nor a spreadsheet interprets it.
  *
- * @param rows each value is a number, a text, or null
+ * @param rows each value is a number, a string, or null
  */
 public record ResultTable(List<String> columns, List<List<@Nullable Object>> rows) {
 
-  /** A terminal would obey some of them. */
+  /**
+   * Matches control characters, which are replaced in the output because a terminal would act on
+   * them.
+   */
   private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}");
 
-  /** A spreadsheet would compute a text that begins like this. */
+  /** Matches text that a spreadsheet would evaluate as a formula. */
   private static final Pattern FORMULA = Pattern.compile("(?s)[=+\\-@\\t\\r].*");
 
-  /** A spreadsheet would take such a text for a number and change it, so that 3.10 is 3.1. */
+  /**
+   * Matches text that a spreadsheet would convert to a number and thereby change, such as the
+   * version 3.10 to 3.1.
+   */
   private static final Pattern LOSSY_NUMBER =
       Pattern.compile("\\d+\\.\\d*0|0\\d+(\\.\\d+)?|\\d+e\\d+");
 
@@ -43,7 +50,7 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
     return new ResultTable(columns, rows);
   }
 
-  /** Aligned columns, for people. */
+  /** Formats the result as aligned columns for a terminal. */
   public String text() {
     var widths = new int[columns.size()];
     var lines = new ArrayList<List<@Nullable Object>>();
@@ -78,7 +85,7 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
     return value == null ? "" : CONTROLS.matcher(value.toString()).replaceAll("\u00b7");
   }
 
-  /** Comma-separated values, for spreadsheets. */
+  /** Formats the result as comma-separated values for a spreadsheet. */
   public String csv() {
     var lines = new ArrayList<String>();
     lines.add(columns.stream().map(ResultTable::quoted).collect(Collectors.joining(",")));

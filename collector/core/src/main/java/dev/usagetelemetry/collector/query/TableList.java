@@ -6,12 +6,12 @@ import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import java.util.ArrayList;
 
-/** Describes the tables and their columns. */
+/** Writes the descriptions of tables and columns that {@code query --tables} prints. */
 public final class TableList {
 
   private TableList() {}
 
-  /** The tables that are the same for all products. */
+  /** Describes the tables that all products share. */
   public static String text() {
     var text = new StringBuilder();
     Exports.TABLES.forEach(table -> describe(table, text));
@@ -20,7 +20,10 @@ public final class TableList {
     return text.append("For the table of a product, add --product NAME\n").toString();
   }
 
-  /** The table with all fields of a product. Some names need quotes, since they have a dot. */
+  /**
+   * Describes the table with all fields of one product. A name that needs quotes in SQL is printed
+   * with them.
+   */
   public static String text(Product product) {
     var columns = new ArrayList<Table.Column>();
     columns.add(new Table.Column("day", "DATE", ""));

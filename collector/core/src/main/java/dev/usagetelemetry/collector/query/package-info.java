@@ -1,4 +1,4 @@
-/** SQL over the figures, and over the messages of one's own fleet. */
+/** Runs SQL queries on the figures, and with {@code --min-group 1} also on single messages. */
 @NullMarked
 package dev.usagetelemetry.collector.query;
 

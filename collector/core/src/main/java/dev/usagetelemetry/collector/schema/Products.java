@@ -162,7 +162,7 @@ public final class Products {
    * Returns whether a key in {@code components}, such as {@code springBootCopy2}, reports an
    * additional version of the same component.
    */
-  public static boolean isCopy(String key) {
+  public static boolean isAdditionalVersion(String key) {
     return COPY.matcher(key).find();
   }
 

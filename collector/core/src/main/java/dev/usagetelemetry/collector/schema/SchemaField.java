@@ -144,7 +144,7 @@ public record SchemaField(
    * Returns the entries of {@link #UNKNOWN} that would show that the intake dropped this field from
    * a message: the names and digests of the field and of its section.
    */
-  public List<String> lossMarks() {
+  public List<String> dropMarkers() {
     return Stream.concat(Stream.of(sentKey(), sentAs.get(0)), digests().stream())
         .distinct()
         .toList();

@@ -31,7 +31,7 @@ public final class Deletion {
   private final DataFolder data;
   private final Selection selection;
   private final boolean isErasing;
-  private final List<Finding> findings = new ArrayList<>();
+  private final List<AffectedFile> findings = new ArrayList<>();
 
   /** The Kafka offsets up to which the unpacked days searched so far had been filled. */
   private TopicPosition readUntil = TopicPosition.NONE;
@@ -43,18 +43,18 @@ public final class Deletion {
   }
 
   /** Returns the files that deleting the selection would affect, without changing them. */
-  public static List<Finding> find(DataFolder data, Selection selection)
+  public static List<AffectedFile> find(DataFolder data, Selection selection)
       throws IOException, SQLException, InterruptedException {
     return new Deletion(data, selection, false).run();
   }
 
   /** Deletes the selection, and returns the affected files. */
-  public static List<Finding> erase(DataFolder data, Selection selection)
+  public static List<AffectedFile> erase(DataFolder data, Selection selection)
       throws IOException, SQLException, InterruptedException {
     return new Deletion(data, selection, true).run();
   }
 
-  private List<Finding> run() throws IOException, SQLException, InterruptedException {
+  private List<AffectedFile> run() throws IOException, SQLException, InterruptedException {
     NativeLibrary.load(data.scratch());
     var lock = isErasing ? data.filesLock().take() : data.filesLock().share();
     try (lock) {
@@ -91,13 +91,13 @@ public final class Deletion {
       try {
         var rest = deleted.fields().removeFromSchema(schema);
         if (!rest.equals(schema)) {
-          findings.add(new Finding(file, Finding.Kind.SCHEMA, 0));
+          findings.add(new AffectedFile(file, AffectedFile.Kind.SCHEMA, 0));
           if (isErasing) {
             DurableFile.replace(Files.writeString(data.scratch().resolve("rest.json"), rest), file);
           }
         }
       } catch (JacksonException damaged) {
-        findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
+        findings.add(new AffectedFile(file, AffectedFile.Kind.UNREADABLE, 0));
       }
     }
   }
@@ -162,7 +162,8 @@ public final class Deletion {
     if (isErasing
         && selection instanceof Selection.Messages messages
         && (isKnown || !findings.isEmpty())) {
-      var isWhole = isKnown && findings.stream().allMatch(each -> each.kind() == Finding.Kind.DAY);
+      var isWhole =
+          isKnown && findings.stream().allMatch(each -> each.kind() == AffectedFile.Kind.DAY);
       DeletedMessages.add(
           data,
           messages,
@@ -173,7 +174,7 @@ public final class Deletion {
 
   private void openDay(LocalDate day) throws IOException, SQLException, InterruptedException {
     var eraser = new OpenDayEraser(data, day, selection);
-    Optional<Finding> found;
+    Optional<AffectedFile> found;
     try {
       found = eraser.find();
       readUntil = readUntil.with(eraser.position());
@@ -196,7 +197,8 @@ public final class Deletion {
       throw new AccessDeniedException(file.toString());
     }
     findings.add(
-        new Finding(file, isAllSelected ? Finding.Kind.DISCARDED : Finding.Kind.UNREADABLE, 0));
+        new AffectedFile(
+            file, isAllSelected ? AffectedFile.Kind.DISCARDED : AffectedFile.Kind.UNREADABLE, 0));
     if (isAllSelected && isErasing) {
       removeDerivedFiles();
       Files.delete(file);
@@ -213,12 +215,12 @@ public final class Deletion {
         continue;
       }
       if (isOfWholeDays()) {
-        overwrite(file, Finding.Kind.DISCARDED, "");
+        overwrite(file, AffectedFile.Kind.DISCARDED, "");
       } else if (String.valueOf(file.getFileName()).contains(".wal")
           || Files.size(file) <= HEADER_BYTES) {
         plainLeftover(file);
       } else {
-        findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
+        findings.add(new AffectedFile(file, AffectedFile.Kind.UNREADABLE, 0));
       }
     }
   }
@@ -228,11 +230,11 @@ public final class Deletion {
     if (!selection.searchStrings().isEmpty()) {
       var rest = DamagedLog.without(selection, bytes);
       if (!rest.equals(bytes)) {
-        overwrite(file, Finding.Kind.LOG, rest);
+        overwrite(file, AffectedFile.Kind.LOG, rest);
       }
     } else if (bytes.contains(selection.product())) {
       // In raw bytes, this product's messages cannot be distinguished from other products'.
-      findings.add(new Finding(file, Finding.Kind.UNREADABLE, 0));
+      findings.add(new AffectedFile(file, AffectedFile.Kind.UNREADABLE, 0));
     }
   }
 
@@ -241,8 +243,8 @@ public final class Deletion {
    * bytes}. A file that becomes empty is deleted, unless it is named {@code *.damaged}: that name
    * is how the page knows that the day has a gap.
    */
-  private void overwrite(Path file, Finding.Kind kind, String bytes) throws IOException {
-    findings.add(new Finding(file, kind, 0));
+  private void overwrite(Path file, AffectedFile.Kind kind, String bytes) throws IOException {
+    findings.add(new AffectedFile(file, kind, 0));
     if (isErasing
         && bytes.isEmpty()
         && !String.valueOf(file.getFileName()).contains(DataFolder.DAMAGED)) {

@@ -43,7 +43,7 @@ final class OpenDayEraser {
   /**
    * Counts the messages in the file that match the selection, and returns empty if there are none.
    */
-  Optional<Finding> find() throws SQLException, IOException, InterruptedException {
+  Optional<AffectedFile> find() throws SQLException, IOException, InterruptedException {
     var messages = 0L;
     try (var connection = connect()) {
       position = TopicPosition.of(connection);
@@ -56,7 +56,7 @@ final class OpenDayEraser {
     }
     return messages == 0
         ? Optional.empty()
-        : Optional.of(new Finding(file, Finding.Kind.DAY, messages));
+        : Optional.of(new AffectedFile(file, AffectedFile.Kind.DAY, messages));
   }
 
   /** Returns the Kafka offsets stored in the day's file. Call {@link #find} first. */

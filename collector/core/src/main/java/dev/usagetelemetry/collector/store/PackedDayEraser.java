@@ -37,11 +37,11 @@ final class PackedDayEraser {
    * Counts the affected messages, and returns empty if the file needs no change. A file with a
    * column for a deleted field needs a change even if that column has no values.
    */
-  Optional<Finding> find() throws SQLException {
+  Optional<AffectedFile> find() throws SQLException {
     var messages = count(isSelected());
     return messages > 0
             || columns.keySet().stream().anyMatch(each -> deleted().cover(each.sentAs()))
-        ? Optional.of(new Finding(file, Finding.Kind.DAY, messages))
+        ? Optional.of(new AffectedFile(file, AffectedFile.Kind.DAY, messages))
         : Optional.empty();
   }
 

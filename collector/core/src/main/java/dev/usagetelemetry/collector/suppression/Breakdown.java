@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The numbers that a chart may show of nodes by one property, as {@link Grouping} decides them. */
+/**
+ * The publishable numbers of a chart that divides nodes by one property, such as their version.
+ * {@link Grouping} decides which groups get a number.
+ */
 public final class Breakdown {
 
   private final Rounder rounder;
@@ -31,46 +34,58 @@ public final class Breakdown {
     this.total = total;
   }
 
-  /** Returns the groups that have a number, the largest first and "other" last. */
+  /**
+   * Returns the labels of the groups that have a published number, the largest first and "other"
+   * last.
+   */
   public List<String> labels() {
     return List.copyOf(shown.keySet());
   }
 
-  /** Returns the group whose number is blurred to hide "other", which then has no number. */
+  /**
+   * Returns the label of the large group whose number is made approximate, if there is one. The
+   * group "other" is then too small to have a number.
+   */
   public Optional<String> blurred() {
     return Optional.ofNullable(blurred);
   }
 
-  /** Returns whether all numbers are exact. */
   public boolean isExact() {
     return blurred == null && shown.values().stream().allMatch(Rounded::isExact);
   }
 
-  /** Returns the nodes of a group, or null if the group has no number. */
+  /** Returns the number of nodes in a group, or null if the group is too small to be published. */
   public @Nullable Figure count(String label) {
     var count = shown.get(label);
     return count == null ? null : new Figure(count.shown());
   }
 
-  /** Returns the share of a group, which is "fewer than" the threshold if it has no number. */
+  /**
+   * Returns a group's share of all nodes. For a group that is too small, the share says only "fewer
+   * than" the threshold.
+   */
   public Proportion share(String label) {
     var count = shown.get(label);
     var all = Rounded.exact(total);
     if (count == null) {
       return rounder.hidden(all);
     }
-    // Rounded numbers miss their total, but their percentages should still add up.
+    // Rounded numbers do not add up to the total, so percentages are taken of their own sum, in
+    // order to add up to 100.
     var sum = shown.values().stream().mapToLong(Rounded::shown).sum();
     var whole = blurred == null && !groups.large.isEmpty() ? sum : total;
     return rounder.proportion(count, all, new Figure(count.shown()).percentOf(new Figure(whole)));
   }
 
-  /** Returns all nodes, with those of a hidden group. */
+  /** Returns the number of all nodes, including those of a hidden group. */
   public Figure total() {
     return new Figure(total);
   }
 
-  /** Applies the rule to other nodes of the same kind, and blurs the same group if it can. */
+  /**
+   * Breaks down the nodes of another day by the same property. If a number must be approximate, the
+   * same group is chosen if possible.
+   */
   public Breakdown next(Map<String, Headcount> nodes) {
     return Grouping.of(rounder.minGroup(), Integer.MAX_VALUE, nodes).breakdown(rounder, blurred);
   }
@@ -82,7 +97,10 @@ public final class Breakdown {
     return new Breakdown(rounder, groups, rounded, blurred, total);
   }
 
-  /** Returns the nodes in and outside each group that has a number, for a {@link Trend}. */
+  /**
+   * Returns, for each group that has a number, the nodes inside and outside the group, as one day
+   * of a {@link Trend}.
+   */
   public Map<String, Trend.Day> points() {
     var members = new HashMap<>(Map.of(Grouping.OTHER, groups.other));
     groups.large.forEach(cell -> members.put(cell.label(), cell.members()));
@@ -91,7 +109,8 @@ public final class Breakdown {
         (label, count) -> {
           var others = new HashMap<>(members);
           var own = requireNonNullElse(others.remove(label), Headcount.NONE);
-          // Rounding hides a few nodes, but not the many nodes of a few installations.
+          // A trend's rounding hides a few nodes, but not the many nodes of a few large
+          // installations. In that case the trend starts from the chart's published number.
           if (shown.size() > 1 && groups.other.count() >= rounder.minGroup()) {
             own = new Headcount(count.shown(), own.installations(), own.shares());
           }
@@ -105,12 +124,12 @@ public final class Breakdown {
   }
 
   /**
-   * Returns some of these nodes in whole percent. Whole groups count exactly, since they are shown
-   * anyway, so the result agrees with the chart. What is left is rounded.
+   * Returns the share of a subset of the nodes in whole percent. Groups that lie wholly in the
+   * subset count exactly, because the chart shows them anyway. Only the remainder is rounded.
    *
-   * @param with the nodes, by their labels before small groups were merged
-   * @param without all others
-   * @return null if they are too few, or if the percentage would be a range
+   * @param with the nodes in the subset, by their labels before small groups were merged
+   * @param without all other nodes
+   * @return null if the subset is too small, or if the percentage would have to be a range
    */
   public @Nullable Figure percent(Map<String, Headcount> with, Map<String, Headcount> without) {
     var whole = 0L;
@@ -134,7 +153,10 @@ public final class Breakdown {
     return share.percentAtMost() == null ? share.percent() : null;
   }
 
-  /** Adds up the nodes behind a number. A hidden group is behind the blurred number. */
+  /**
+   * Adds up those of the given nodes that the chart's bar with this label includes. A hidden group
+   * is included in the approximate bar.
+   */
   private Headcount in(String label, Map<String, Headcount> nodes) {
     var rest = blurred().orElse(Grouping.OTHER);
     return Headcount.sum(

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.suppression;
 
 /**
- * One of the groups that some nodes fall into.
+ * One group of nodes in a chart, such as the nodes with one version.
  *
- * @param label what they have in common
+ * @param label the value that the nodes have in common
  */
 record Cell(String label, Headcount members) {
 

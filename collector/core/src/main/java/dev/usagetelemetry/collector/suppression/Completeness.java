@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.suppression;
 
-/** Whether a count has seen everything that could have made it larger. */
+/** Says whether a count is based on all the data that could have made it larger. */
 public enum Completeness {
   COMPLETE,
-  /** A stored day cannot be read, or a value that bears on the count is missing. */
+  /** A stored day cannot be read, or a value that affects the count is missing. */
   INCOMPLETE;
 
   /** Returns {@link #INCOMPLETE} if {@code isAnyMissing}, and otherwise this value. */

@@ -6,33 +6,41 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How a field divides the nodes of the active installations.
+ * The groups into which one field's values divide the nodes of the active installations. It is the
+ * data of one bar chart.
  *
  * @param groups the bars to show, including "other", which may have no number
- * @param nodes the numbers of the groups
+ * @param nodes the number of nodes in each group
  */
 public record Division(String id, String title, String about, List<Group> groups, Breakdown nodes) {
 
-  /** The label of the nodes that do not have the field. */
+  /** The label of the group of nodes whose messages lack the field. */
   public static final String ABSENT = "absent";
 
-  /** The label of the nodes whose value was dropped, since no schema lists it. */
+  /**
+   * The label of the group of nodes whose value the collector has dropped, because no schema allows
+   * it.
+   */
   public static final String UNKNOWN = "unknown";
 
-  /** The values of a flag. Like all values, they are part of figures.json. */
+  /**
+   * The label of a flag that is true. This label and the next are published in figures.json, so
+   * they must not change.
+   */
   public static final String YES = "yes";
 
   public static final String NO = "no";
 
-  /** The id of the one that combines two fields. */
+  /** The id of the chart that combines the fields isContainer and isKubernetes. */
   public static final String SURROUNDINGS = "environment.container";
 
   /**
-   * A group of nodes.
+   * A group of nodes with the same value.
    *
-   * @param value what they have in common, for programs; it stays as it was released
-   * @param condition in SQL, which its nodes meet; empty for the rest
-   * @param label the value for people
+   * @param value the value as programs read it in figures.json; it must not change between releases
+   * @param condition the SQL condition that the group's nodes meet; empty for the group of all
+   *     remaining nodes
+   * @param label the value as the page shows it
    */
   public record Group(String value, String condition, String label) {
 
@@ -41,7 +49,10 @@ public record Division(String id, String title, String about, List<Group> groups
     }
   }
 
-  /** Returns a division of the groups that have a number, in their order, and of a hidden rest. */
+  /**
+   * Creates a division from those of the given groups that have a number. If a small rest is
+   * hidden, "other" is kept too.
+   */
   public static Division of(
       String id, String title, String about, List<Group> groups, Breakdown nodes) {
     var named =
@@ -54,8 +65,9 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Returns the groups whose exact size a reader can know. The blurred group and the hidden rest
-   * are one such group, so whatever is counted in these groups tells nothing about the rest alone.
+   * Returns a copy in which the approximate group and the hidden rest are merged into one group. A
+   * reader can work out the exact size of that merged group, so counting anything within it reveals
+   * nothing about the rest alone.
    */
   public Division withRestMerged() {
     var blurred = nodes.blurred().orElse(null);
@@ -81,7 +93,9 @@ public record Division(String id, String title, String about, List<Group> groups
     return new Division(id, title, about, merged.toList(), nodes);
   }
 
-  /** Whether it shows a group for a value, and not only "absent", "unknown" and "other". */
+  /**
+   * Returns whether any bar shows a real value, rather than only "absent", "unknown" or "other".
+   */
   public boolean isInformative() {
     return groups.stream()
         .map(Group::value)
@@ -90,14 +104,17 @@ public record Division(String id, String title, String about, List<Group> groups
                 !label.equals(ABSENT) && !label.equals(UNKNOWN) && !label.equals(Grouping.OTHER));
   }
 
-  /** The columns that its conditions need. */
+  /** Returns the stored columns that the groups' SQL conditions read. */
   public Set<String> columns() {
     return id.equals(SURROUNDINGS)
         ? Set.of("environment.isContainer", "environment.isKubernetes")
         : Set.of(id);
   }
 
-  /** The number of a node's group, as SQL: from 1, or 0 if it meets no condition. */
+  /**
+   * Returns an SQL expression for the number of a node's group, counted from 1. It is 0 if the node
+   * meets no group's condition.
+   */
   public String groupNumber() {
     var sql = new StringBuilder("CASE WHEN false THEN 0");
     for (var group = 0; group < groups.size(); group++) {
@@ -109,14 +126,17 @@ public record Division(String id, String title, String about, List<Group> groups
     return sql + " ELSE 0 END::BIGINT";
   }
 
-  /** The place of the group that has a {@link #groupNumber}. */
+  /** Converts a {@link #groupNumber} into an index of the list of groups. */
   public int placeOf(int groupNumber) {
     return groupNumber > 0
         ? groupNumber - 1
         : groups.stream().map(Group::condition).toList().indexOf("");
   }
 
-  /** Whether each node is in one group. If not, no group has a condition. */
+  /**
+   * Returns whether each node is in exactly one group. That is false for components, of which a
+   * node may have several, and whose groups have no SQL condition.
+   */
   public boolean hasEachNodeOnce() {
     return !id.equals(SchemaField.COMPONENTS);
   }

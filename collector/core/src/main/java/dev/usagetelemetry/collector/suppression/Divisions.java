@@ -24,25 +24,32 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Divides some nodes by one field at a time, and shows no small group. */
+/**
+ * Divides nodes into groups by the values of one field at a time, and hides the groups that are too
+ * small to publish.
+ */
 public final class Divisions {
 
-  private static final int MOST_WORDS = 12;
-  private static final int MOST_COMPONENTS = 30;
+  private static final int MAX_WORDS = 12;
+  private static final int MAX_COMPONENTS = 30;
 
   /**
-   * One chart for both: a node in Kubernetes is also in a container, so a reader could subtract one
-   * chart from the other.
+   * An SQL expression that combines the flags for Kubernetes and containers. A node in Kubernetes
+   * is also in a container, so with two charts, a reader could subtract one from the other and find
+   * a small group.
    */
   private static final String SURROUNDINGS =
       "CASE WHEN \"environment.isKubernetes\" THEN 'in Kubernetes'"
           + " WHEN \"environment.isContainer\" THEN 'in another container'"
           + " WHEN NOT \"environment.isContainer\" THEN 'not in a container' END";
 
-  /** How to divide by one field. {@link #of} counts many of them while it reads the nodes once. */
+  /**
+   * Describes how to divide the nodes by one field. {@link #of} carries out many plans while it
+   * reads the nodes only once.
+   */
   public sealed interface Plan {
 
-    /** What is counted, as SQL. */
+    /** Returns the SQL expression by whose value the nodes are grouped. */
     String value();
   }
 
@@ -64,10 +71,15 @@ public final class Divisions {
   private final int minGroup;
   private final Headings headings;
 
-  /** The fields and sections in which a node has lost a value. */
+  /**
+   * The names of the fields and sections from which the collector has dropped some node's value.
+   */
   private final Set<String> dropped = new HashSet<>();
 
-  /** Divides nodes that have the columns for a {@link Headcount}. */
+  /**
+   * Prepares to divide the given nodes. The relation must have the columns that a {@link Headcount}
+   * reads.
+   */
   public Divisions(Relation nodes, Threshold threshold, Headings headings) throws SQLException {
     if (nodes.columns().contains(SchemaField.UNKNOWN)) {
       nodes
@@ -89,7 +101,11 @@ public final class Divisions {
         UnaryOperator.identity());
   }
 
-  /** Divides by a flag or a word, which may be shown as another. */
+  /**
+   * Returns a plan that divides the nodes by a flag or a text value.
+   *
+   * @param naming maps a value to its label; values with the same label are merged
+   */
   public Plan words(SchemaField field, UnaryOperator<String> naming) {
     var value = "CAST(" + DuckDb.quoteIdentifier(field.column()) + " AS VARCHAR)";
     var shown =
@@ -103,7 +119,12 @@ public final class Divisions {
         heading(field), shown, word -> word.equals(Division.UNKNOWN) ? word : naming.apply(word));
   }
 
-  /** Divides by a release, which means something only with the name in another column. */
+  /**
+   * Returns a plan that divides the nodes by a name together with its release, such as "Ubuntu
+   * 24.04". A release number alone would mix unrelated systems.
+   *
+   * @param name the column that has the name
+   */
   public Plan releases(SchemaField field, String name) {
     var value =
         "(%s || ' ' || %s)"
@@ -111,20 +132,28 @@ public final class Divisions {
     return new Words(heading(field), value, UnaryOperator.identity());
   }
 
-  /** Divides by a number of each node, which is given as SQL, in steps. */
+  /**
+   * Returns a plan that divides the nodes into ranges of a number.
+   *
+   * @param number an SQL expression for each node's number
+   */
   public Plan sizes(SchemaField field, String number, Unit unit) {
     return new Sizes(field, "(%s)::BIGINT".formatted(number), unit);
   }
 
-  /** Compares each component that may be named with all nodes that lack it. */
+  /**
+   * Returns a plan with one bar for each component that passes {@code isNamed}. A node may be in
+   * several bars.
+   */
   public Plan components(SchemaField field, Predicate<String> isNamed) {
     return new Components(field, isNamed);
   }
 
-  /** The divisions, in the order of their plans. */
+  /** Carries out the plans, and returns one division for each, in the same order. */
   public List<Division> of(List<Plan> plans) throws SQLException {
     var divisions = new HashMap<Plan, Division>();
-    // Numbers are counted apart from words, since they are much faster.
+    // Numeric fields get a query of their own, because grouping numbers is much faster than
+    // grouping texts.
     for (var alike : plans.stream().collect(groupingBy(Plan::getClass)).values()) {
       var values = alike.stream().map(Plan::value).toList();
       var histograms =
@@ -150,9 +179,12 @@ public final class Divisions {
         : byComponents((Components) plan);
   }
 
-  /** A condition for the nodes that have lost the value of a field; empty if none has. */
+  /**
+   * Returns an SQL condition for the nodes whose value of this field the collector has dropped, or
+   * nothing if there is no such node.
+   */
   private Optional<String> isDropped(SchemaField field) {
-    return field.lossMarks().stream()
+    return field.dropMarkers().stream()
         .filter(dropped::contains)
         .map(DuckDb::quoteLiteral)
         .reduce((one, other) -> one + ", " + other)
@@ -169,7 +201,7 @@ public final class Divisions {
           conditions.put(label, plan.value() + " = " + DuckDb.quoteLiteral(text));
           cells.merge(label, members, Headcount::plus);
         });
-    var counts = Grouping.of(minGroup, MOST_WORDS, cells).breakdown(new Rounder(minGroup), null);
+    var counts = Grouping.of(minGroup, MAX_WORDS, cells).breakdown(new Rounder(minGroup), null);
     var named = counts.labels().stream().filter(label -> !label.equals(Grouping.OTHER));
     return division(
         plan.heading(),
@@ -213,7 +245,10 @@ public final class Divisions {
     return division(heading(field), groups, counts.breakdown(new Rounder(minGroup), null));
   }
 
-  /** A node may have several components, so each is blurred by itself if only a few lack it. */
+  /**
+   * Counts the nodes with each component. A node may have several components, so each bar is
+   * checked separately, and made approximate if only a few installations lack that component.
+   */
   private Division byComponents(Components plan) throws SQLException {
     var all = Headcount.of(nodes);
     var rounder = new Rounder(minGroup);
@@ -224,7 +259,7 @@ public final class Divisions {
         Records.of(Cell.class, ids, "id, " + Headcount.sql("1"), "GROUP BY 1 ORDER BY 2 DESC, 1")) {
       if (plan.isNamed().test(cell.label())
           && cell.members().isEnough(minGroup)
-          && shown.size() < MOST_COMPONENTS) {
+          && shown.size() < MAX_COMPONENTS) {
         var rest = all.minus(cell.members());
         shown.put(
             cell.label(),

@@ -5,8 +5,9 @@ import dev.usagetelemetry.collector.schema.Unit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that may be published. Only this package makes one, by a rule of {@link Threshold}, and
- * every output takes its numbers in this type. Where a rule hides a number, it returns null.
+ * A number that may be published. Only this package can create one, through a rule of {@link
+ * Threshold}, and every output accepts only this type. A rule that hides a number returns null
+ * instead.
  */
 public final class Figure implements Comparable<Figure> {
 
@@ -20,7 +21,10 @@ public final class Figure implements Comparable<Figure> {
     this.number = percent;
   }
 
-  /** With one decimal. It tells nothing that the two figures do not. */
+  /**
+   * Returns this figure as a percentage of a total, with one decimal. That is safe to publish,
+   * because both figures are.
+   */
   public Figure percentOf(Figure total) {
     return percentOf(total.number.longValue());
   }
@@ -33,12 +37,18 @@ public final class Figure implements Comparable<Figure> {
     return new Figure(tenths / 10.0);
   }
 
-  /** Without a decimal, for a sentence, or for a count that is rounded. */
+  /**
+   * Returns this figure as a percentage of a total, without a decimal. That suits a sentence, or a
+   * count that is rounded.
+   */
   public Figure wholePercentOf(Figure total) {
     return new Figure(parts(number.longValue(), total.number.longValue(), 100));
   }
 
-  /** Rounding never makes some into none, or most into all. */
+  /**
+   * Scales {@code count / total} to a whole such as 100, and rounds it. The result is 0 only for a
+   * count of 0, and the whole only if the count is the total.
+   */
   static long parts(long count, long total, long whole) {
     if (count <= 0 || count >= total) {
       return count <= 0 ? 0 : whole;
@@ -46,7 +56,10 @@ public final class Figure implements Comparable<Figure> {
     return Math.max(1, Math.min(whole - 1, Math.round((double) whole * count / total)));
   }
 
-  /** For the outputs: a {@code Long}, or a {@code Double} for a percentage with a decimal. */
+  /**
+   * Returns the plain number for an output: a {@code Long}, or a {@code Double} for a percentage
+   * with a decimal.
+   */
   @JsonValue
   public Number number() {
     return number;
@@ -56,17 +69,17 @@ public final class Figure implements Comparable<Figure> {
     return number.doubleValue() == 0;
   }
 
-  /** Whether a noun after it is singular. */
+  /** Returns whether the figure is exactly 1, so that a noun after it must be singular. */
   public boolean isOne() {
     return number.doubleValue() == 1;
   }
 
-  /** With a unit, and shortened: "3.4 million", "50 GB". */
+  /** Formats the figure briefly with its unit, such as "3.4 million" or "50 GB". */
   public String toString(Unit unit) {
     return Quantity.of(number.longValue(), unit);
   }
 
-  /** As people read it: "1,200", "12.5". */
+  /** Formats the figure with thousands separators, such as "1,200" or "12.5". */
   @Override
   public String toString() {
     return number instanceof Long whole && Math.abs(whole) >= 1000

@@ -8,24 +8,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the small groups of a chart, and never a large one (contributing/decisions/0029).
+ * Hides the small groups of a chart, and never a large group (contributing/decisions/0029).
  *
- * <p>Small groups are merged into "other". If "other" is still small, it gets no number. A reader
- * could then subtract the large groups from the total, so one large group is blurred: its number is
- * computed from its sum with "other", and is the same however that sum is divided.
+ * <p>Small groups are merged into "other". If "other" is still too small, it gets no number. A
+ * reader could then subtract the large groups from the total, so one large group is blurred: its
+ * number is computed from its sum with "other", and is the same however that sum is divided.
  */
 public final class Grouping {
 
-  /** The name of the group that small groups are merged into. */
+  /** The label of the group that small groups are merged into. */
   public static final String OTHER = "other";
 
   private static final Comparator<Cell> LARGEST_FIRST =
       Comparator.comparingLong(Cell::nodes).reversed().thenComparing(Cell::label);
 
-  /** The groups that are named, the largest first. */
+  /** The groups that are large enough to be named, the largest first. */
   final List<Cell> large;
 
-  /** All remaining nodes. */
+  /** The nodes of all groups that are not named. */
   final Headcount other;
 
   private Grouping(List<Cell> large, Headcount other) {
@@ -33,7 +33,10 @@ public final class Grouping {
     this.other = other;
   }
 
-  /** Names at most {@code maxGroups} of the groups that have enough installations. */
+  /**
+   * Names the largest groups that have enough installations, at most {@code maxGroups}, and merges
+   * all other groups.
+   */
   static Grouping of(int minGroup, int maxGroups, Map<String, Headcount> nodes) {
     var large = new ArrayList<Cell>();
     var other = Headcount.NONE;
@@ -51,8 +54,9 @@ public final class Grouping {
   }
 
   /**
-   * Applies the rule to all days of a chart at once. If any day hides a group, the days without
-   * "other" are blurred too, so that no step in a line names the day on which a few were there.
+   * Hides the small groups on all days of a chart at once. If any day hides a group, the days
+   * without "other" are blurred too. Otherwise a step in the line would reveal on which day a few
+   * installations were there.
    */
   static <K> Map<K, Breakdown> ofDays(Rounder rounder, Map<K, Map<String, Headcount>> days) {
     var groupings = new LinkedHashMap<K, Grouping>();
@@ -70,7 +74,12 @@ public final class Grouping {
     return breakdowns;
   }
 
-  /** Applies the rule to a chart of a single day, which may follow a day of another chart. */
+  /**
+   * Hides the small groups of a chart that shows a single day.
+   *
+   * @param blurredBefore the group that was blurred on the day before, which is blurred again if
+   *     possible
+   */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
     return breakdown(rounder, hidden(rounder), blurredBefore);
   }
@@ -86,8 +95,9 @@ public final class Grouping {
     if (other.isEnough(rounder.minGroup())) {
       shown.put(OTHER, Rounded.exact(other.count()));
     } else if (mostHidden > 0 && !large.isEmpty()) {
-      // The smallest group is blurred. Two groups of about the same size must not take turns, since
-      // each turn would show the size of the hidden group.
+      // The smallest named group is blurred, unless the group that was blurred the day before is
+      // about as small. If two groups took turns, each change would reveal the size of the hidden
+      // group.
       var smallest = large.get(large.size() - 1);
       blurred =
           large.stream()

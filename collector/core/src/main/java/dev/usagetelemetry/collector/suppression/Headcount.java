@@ -8,52 +8,61 @@ import java.sql.SQLException;
 import java.util.Collection;
 
 /**
- * The size of a group, and the installations behind it. The size is what a figure shows, and the
- * installations decide whether it may.
+ * The size of a group, and the number of installations behind it. A figure shows the size, but only
+ * if there are enough installations.
  *
- * @param count its nodes, or its installations if the figure counts those
- * @param installations a lower bound of those that have a node in the group
- * @param shares another lower bound, which can be added, since no part of an installation is in two
- *     groups
+ * @param count the group's nodes, or its installations if the figure counts installations
+ * @param installations a lower bound of the installations that have a node in the group
+ * @param shares another lower bound: the sum of the nodes' fractions of an installation. Unlike the
+ *     first, it can be added across groups
  */
 public record Headcount(long count, double installations, double shares) {
 
   public static final Headcount NONE = new Headcount(0, 0, 0);
 
-  /** The aggregates of some nodes, which {@link #MERGED} joins without reading the nodes again. */
+  /**
+   * SQL aggregates that summarize a group of nodes, so that {@link #MERGED} can combine several
+   * groups without reading the nodes again.
+   */
   public static final String PARTIAL =
       ("count(*) AS nodes, bitstring_agg(_slot, 0, %s) AS slots,"
               + " sum(if(_slot IS NULL, _share, 0)) AS unslotted, sum(_share) AS shares")
           .formatted(Messages.SLOTS - 1);
 
-  /** The aggregates of its three components, over rows with the columns of {@link #PARTIAL}. */
+  /**
+   * SQL aggregates that compute the three components of a headcount from rows with the columns of
+   * {@link #PARTIAL}.
+   */
   public static final String MERGED =
       "sum(nodes), coalesce(bit_count(bit_or(slots)), 0) + sum(unslotted), sum(shares)";
 
-  /** Parts of installations do not add up exactly. */
+  /** The tolerance for sums of fractions, so that three thirds count as a whole installation. */
   private static final double EPSILON = 1e-6;
 
-  /** So many installations, or nodes that are each alone. */
+  /** Returns the headcount of a number of installations, or of as many standalone nodes. */
   public static Headcount of(long installations) {
     return new Headcount(installations, (double) installations, (double) installations);
   }
 
-  /** Returns the size of some of the users of a feature. */
+  /** Converts a count of a feature's users into a headcount. */
   public static Headcount of(Users.Part part) {
     return new Headcount(part.count(), part.installations(), part.installations());
   }
 
   /**
-   * The aggregates of its three components, over rows with the columns {@code _slot} and {@code
-   * _share} of {@link Messages}.
+   * Returns SQL aggregates for the three components of a headcount. The rows must have the columns
+   * {@code _slot} and {@code _share} of {@link Messages}.
    *
-   * @param nodes how many nodes of the group a row stands for, as SQL
+   * @param nodes an SQL expression for the number of the group's nodes that a row represents
    */
   public static String sql(String nodes) {
     return "sum(%1$s), %2$s, sum((%1$s) * _share)".formatted(nodes, slots(nodes));
   }
 
-  /** The aggregate of {@link #atLeast} alone. */
+  /**
+   * Returns an SQL aggregate that computes only {@link #atLeast}, the lower bound of the
+   * installations.
+   */
   public static String atLeastSql(String nodes) {
     return "floor(greatest(%s, sum((%s) * _share)) + %s)::BIGINT"
         .formatted(slots(nodes), nodes, EPSILON);
@@ -65,12 +74,15 @@ public record Headcount(long count, double installations, double shares) {
         .formatted(nodes, Messages.SLOTS - 1);
   }
 
-  /** The nodes of a relation with these columns. */
+  /** Counts all nodes of a relation that has the columns {@code _slot} and {@code _share}. */
   public static Headcount of(Relation nodes) throws SQLException {
     return Records.one(Headcount.class, nodes, sql("1"));
   }
 
-  /** The union of groups that have no node in common, but perhaps an installation. */
+  /**
+   * Returns the union of groups that have no node in common. The groups may still share an
+   * installation.
+   */
   public static Headcount sum(Collection<Headcount> groups) {
     return groups.stream().reduce(NONE, Headcount::plus);
   }
@@ -80,17 +92,17 @@ public record Headcount(long count, double installations, double shares) {
         count + other.count, Math.max(installations, other.installations), shares + other.shares);
   }
 
-  /** What is left without some of its nodes. */
+  /** Returns this group without a part of its nodes. */
   public Headcount minus(Headcount part) {
     return new Headcount(count - part.count, 0, Math.max(0, shares - part.shares));
   }
 
-  /** How many installations have a node in the group, at least. */
+  /** Returns a lower bound of the number of installations that have a node in the group. */
   public long atLeast() {
     return (long) (Math.max(installations, shares) + EPSILON);
   }
 
-  /** Whether somebody is in the group, but too few to show it. */
+  /** Returns whether the group has members, but too few installations to be published. */
   boolean isSmall(int minGroup) {
     return minGroup > 1 && count > 0 && atLeast() < minGroup;
   }

@@ -2,7 +2,7 @@ package dev.usagetelemetry.collector.suppression;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.usagetelemetry.collector.store.Expressions;
+import dev.usagetelemetry.collector.store.ExpressionChunk;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the nodes with each value of many expressions, and reads the nodes only once. */
+/**
+ * Counts the nodes for each value of many SQL expressions, and reads the nodes only once for up to
+ * 100 expressions.
+ */
 public final class Histograms {
 
   private static final String SQL =
@@ -23,7 +26,10 @@ public final class Histograms {
       GROUP BY 1, 2
       """;
 
-  /** The text that stands for NULL. No step has this lower end, and no word begins with a minus. */
+  /**
+   * The map key that stands for SQL's NULL. It cannot be a real value, because no range begins at
+   * -2 and no text value begins with a minus sign.
+   */
   static final String MISSING = "-2";
 
   private record Counted(int place, @Nullable String value, Headcount members) {}
@@ -31,20 +37,24 @@ public final class Histograms {
   private Histograms() {}
 
   /**
-   * For each expression, the nodes by the text of its value.
+   * Returns one map for each expression, from each of its values to the nodes with that value.
    *
-   * @param nodes with the columns for a {@link Headcount}
-   * @param values of one type, as SQL
+   * @param nodes a relation with the columns that a {@link Headcount} reads
+   * @param values SQL expressions that all have the same type
    */
   public static List<Map<String, Headcount>> of(Relation nodes, List<String> values)
       throws SQLException {
     return count(nodes, values, "raw", "value");
   }
 
-  /** For each number, the nodes by the lower end of its {@link Steps step}. */
+  /**
+   * Returns one map for each numeric SQL expression, from the lower end of each {@link Steps step}
+   * to the nodes in that step.
+   */
   static List<Map<String, Headcount>> ofSteps(Relation nodes, List<String> numbers)
       throws SQLException {
-    // A step is slow to compute, so equal small numbers are counted first.
+    // Computing a number's step is slow, so numbers below 100 are first grouped as they are, and
+    // mapped to their steps afterward.
     var early = "if(raw NOT BETWEEN 0 AND 99, %s, raw)".formatted(Steps.lowerEnd("raw"));
     return count(nodes, numbers, early, Steps.lowerEnd("value"));
   }
@@ -52,7 +62,7 @@ public final class Histograms {
   private static List<Map<String, Headcount>> count(
       Relation nodes, List<String> values, String early, String late) throws SQLException {
     var all = Stream.<Map<String, Headcount>>generate(TreeMap::new).limit(values.size()).toList();
-    for (var some : Expressions.split(values)) {
+    for (var some : ExpressionChunk.split(values)) {
       var sql =
           SQL.formatted(
               late,

@@ -8,26 +8,30 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * How many nodes are in a group of one division and at the same time in a group of another. All
- * pairs of divisions are counted while the nodes are read once, and in little memory.
+ * Counts, for every pair of bar charts, how many nodes are both in a given bar of one chart and in
+ * a given bar of the other. All pairs are counted in one pass over the nodes, with little memory.
  */
 final class Overlaps {
 
   private static final int BITS = 8;
-  private static final int IN_A_COLUMN = 7;
+  private static final int GROUPS_PER_COLUMN = 7;
 
   /**
-   * Nodes that are counted together, so that the counts of a pair stay in the processor's cache.
+   * The number of nodes that are counted together, so that the counts of a pair of charts stay in
+   * the processor's cache.
    */
-  private static final int AT_A_TIME = 2048;
+  private static final int BATCH_SIZE = 2048;
 
   private final Relation all;
   private final List<Division> divisions;
 
-  /** For each pair, by the groups of both; group 0 has the nodes that are in no other. */
+  /**
+   * For each pair of charts, a flattened matrix with the nodes in each pair of groups. Group 0 has
+   * the nodes that meet no group's condition.
+   */
   private final long[][][] nodes;
 
-  /** For each group: the installations with a node in it, and the last of them that was read. */
+  /** For each chart and group, the number of installations that have a node in the group. */
   private final double[][] installations;
 
   private final long[][] lastSeen;
@@ -42,7 +46,7 @@ final class Overlaps {
     this.nodes = new long[size][size][];
     this.installations = new double[size][];
     this.lastSeen = new long[size][];
-    this.groups = new int[size][AT_A_TIME];
+    this.groups = new int[size][BATCH_SIZE];
     for (var first = 0; first < size; first++) {
       installations[first] = new double[width(first)];
       lastSeen[first] = LongStream.generate(() -> -1).limit(width(first)).toArray();
@@ -52,7 +56,7 @@ final class Overlaps {
     }
   }
 
-  /** Counts the nodes of the active installations. */
+  /** Reads the nodes once, and counts them for all pairs of the given divisions. */
   static Overlaps of(Relation nodes, List<Division> divisions) throws SQLException {
     var overlaps = new Overlaps(nodes, divisions);
     try (var statement = nodes.connection().createStatement();
@@ -64,12 +68,15 @@ final class Overlaps {
     return overlaps;
   }
 
-  /** Seven groups fit into a number, which is much faster to read than seven columns. */
+  /**
+   * Returns the start of a query for each node's group in each chart. Seven group numbers are
+   * packed into one column, which is much faster to read than seven columns.
+   */
   private static String sql(List<Division> divisions) {
     var columns = new ArrayList<>(List.of("_installation::BIGINT", "_max_weight::DOUBLE"));
-    for (var from = 0; from < divisions.size(); from += IN_A_COLUMN) {
+    for (var from = 0; from < divisions.size(); from += GROUPS_PER_COLUMN) {
       var packed = new ArrayList<String>();
-      for (var at = from; at < Math.min(from + IN_A_COLUMN, divisions.size()); at++) {
+      for (var at = from; at < Math.min(from + GROUPS_PER_COLUMN, divisions.size()); at++) {
         packed.add("((" + divisions.get(at).groupNumber() + ") << " + (at - from) * BITS + ")");
       }
       columns.add(String.join(" | ", packed));
@@ -78,18 +85,19 @@ final class Overlaps {
   }
 
   /**
-   * The nodes of an installation come in a row, so it is new to a group if another one was last.
+   * Reads the next batch of nodes, and returns its size. The rows are sorted by installation, so an
+   * installation is new to a group if it differs from the last one that the group has seen.
    */
   private int read(ResultSet rows) throws SQLException {
     var read = 0;
-    while (read < AT_A_TIME && rows.next()) {
+    while (read < BATCH_SIZE && rows.next()) {
       var installation = rows.getLong(1);
       var weight = rows.getDouble(2);
       allInstallations += installation == lastOfAll ? 0 : weight;
       lastOfAll = installation;
-      for (var from = 0; from < groups.length; from += IN_A_COLUMN) {
-        var packed = rows.getLong(3 + from / IN_A_COLUMN);
-        for (var at = from; at < Math.min(from + IN_A_COLUMN, groups.length); at++) {
+      for (var from = 0; from < groups.length; from += GROUPS_PER_COLUMN) {
+        var packed = rows.getLong(3 + from / GROUPS_PER_COLUMN);
+        for (var at = from; at < Math.min(from + GROUPS_PER_COLUMN, groups.length); at++) {
           var group = (int) (packed & 0xff);
           groups[at][read] = group;
           installations[at][group] += installation == lastSeen[at][group] ? 0 : weight;
@@ -118,14 +126,17 @@ final class Overlaps {
     return divisions.get(division).groups().size() + 1;
   }
 
-  /** The nodes in a group of one division and in a group of another, both by their places. */
+  /**
+   * Returns the number of nodes that are both in a group of the first chart and in a group of the
+   * second. All arguments are indexes.
+   */
   long both(int first, int group, int second, int other) {
     return first > second
         ? both(second, other, first, group)
         : nodes[first][second][place(first, group) * width(second) + place(second, other)];
   }
 
-  /** The nodes in a group. */
+  /** Returns the number of nodes in one group of one chart. */
   long nodes(int division, int group) {
     return both(division, group, division, group);
   }
@@ -134,7 +145,7 @@ final class Overlaps {
     return divisions.isEmpty() ? 0 : LongStream.of(nodes[0][0]).sum();
   }
 
-  /** The installations that have a node in a group. */
+  /** Returns the number of installations that have a node in one group of one chart. */
   long installations(int division, int group) {
     return Math.round(installations[division][place(division, group)]);
   }
@@ -143,12 +154,15 @@ final class Overlaps {
     return Math.round(allInstallations);
   }
 
-  /** Reads the nodes again, for those that meet a condition. */
+  /** Counts the nodes that meet an SQL condition, with another query. */
   Headcount where(String condition) throws SQLException {
     return Headcount.of(all.where(condition));
   }
 
-  /** The group without a condition, such as "other", has the nodes that are in no other. */
+  /**
+   * Converts the index of a group into its group number. The group without a condition, such as
+   * "other", has the number 0.
+   */
   private int place(int division, int group) {
     return divisions.get(division).groups().get(group).condition().isEmpty() ? 0 : group + 1;
   }

@@ -8,17 +8,18 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Rounded counts of the answers to a question, with percentages that add up. There is one group for
- * each {@link Ternary}, in that order, and each node or installation is in one group. A hidden
- * group has the rest. The percentages are computed from what is shown, so they tell nothing more.
+ * The rounded counts of the answers yes, unknown and no to one question, with percentages that add
+ * up to 100. Each node or installation is in exactly one of these groups, and a hidden group gets
+ * the remaining points. The percentages are computed from the published counts, so they reveal
+ * nothing more.
  */
 public final class Partition {
 
   /**
-   * A group.
+   * The members that give one answer.
    *
-   * @param bars of a chart that are wholly inside the group. If they are all of it, a reader can
-   *     add them up, so the group needs no rounding
+   * @param bars the published bars of a chart that lie wholly inside the group. If they make up the
+   *     whole group, a reader can add them up, so the group needs no rounding
    */
   public record Group(Headcount members, List<Figure> bars) {
 
@@ -35,7 +36,10 @@ public final class Partition {
   private final Headcount all;
   private final List<Rounded> rounded;
 
-  /** In tenths, if nothing is rounded. */
+  /**
+   * Each group's percentage: in tenths of a percent with {@code --min-group 1}, and otherwise in
+   * whole percent.
+   */
   private final long[] percents;
 
   private Partition(
@@ -71,8 +75,8 @@ public final class Partition {
       } else if (hidden.isSmall(minGroup)
           && hidden.count() >= minGroup
           && largest.filter(group::equals).isPresent()) {
-        // Rounding would not hide these many nodes of a few installations, so this group absorbs
-        // them.
+        // A few installations with many nodes are hidden, and rounding alone would not conceal
+        // their size. So the largest group is rounded together with them.
         var rest = sum(others.stream().filter(other -> other.members.isEnough(minGroup)));
         rounded.add(
             rounder.part(
@@ -88,7 +92,10 @@ public final class Partition {
     return Headcount.sum(groups.map(Group::members).toList());
   }
 
-  /** By the largest remainders, after a first point for each group that is not empty. */
+  /**
+   * Divides a number of points in proportion to the counts, by the largest remainder method. Each
+   * count above 0 gets at least one point.
+   */
   static long[] apportion(List<Long> counts, long points) {
     var scale = (double) points / Math.max(1, counts.stream().mapToLong(Long::longValue).sum());
     var given =
@@ -104,7 +111,10 @@ public final class Partition {
     return given;
   }
 
-  /** Returns the three groups as a survey, which is the only way to read their counts. */
+  /**
+   * Returns the three groups as a survey, which is the only way for other packages to read their
+   * counts.
+   */
   public Survey survey(Completeness completeness) {
     return new Survey(group(Ternary.YES), group(Ternary.UNKNOWN), group(Ternary.NO), completeness);
   }
@@ -119,9 +129,10 @@ public final class Partition {
   }
 
   /**
-   * Divides the yeses into parts whose percentages add up to that of the yeses.
+   * Divides the members that answer yes into parts, such as severities. The parts' percentages add
+   * up to the percentage of the yeses.
    *
-   * @param completeness whether each yes is known to be in the right part
+   * @param completeness whether each member is known to be in the right part
    */
   public List<Proportion> divideYes(List<Group> parts, Completeness completeness) {
     var inside = parts.stream().map(part -> inside(YES, part)).toList();
@@ -132,7 +143,10 @@ public final class Partition {
         .toList();
   }
 
-  /** Returns the share of some of the yeses, at least one, on the scale of their percentage. */
+  /**
+   * Returns the share of a non-empty subset of the members that answer yes. The percentage is
+   * scaled so that it cannot exceed that of all yeses.
+   */
   public Proportion withinYes(Group part) {
     var inside = inside(YES, part);
     return shown(

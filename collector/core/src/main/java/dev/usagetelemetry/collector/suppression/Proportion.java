@@ -3,15 +3,16 @@ package dev.usagetelemetry.collector.suppression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many of some nodes or installations have a property. It is 0 only for nobody, and 100% only
- * for everybody.
+ * The publishable share of nodes or installations that have a property. It is 0 only for nobody,
+ * and 100% only for everybody.
  *
- * @param count null if too few installations are known to be behind it, and then so is {@code
- *     percent}
- * @param percent the lower end, if it is a range
- * @param percentAtMost the upper end, if one percentage could be more than 5 points off
- * @param fewerThan in place of a hidden count: a number of installations
- * @param total of which it is a part
+ * @param count null if too few installations are behind it, in which case {@code percent} is null
+ *     too
+ * @param percent the percentage, or its lower end if it is a range
+ * @param percentAtMost the upper end of the range, if a single percentage could be more than 5
+ *     points off
+ * @param fewerThan if the count is hidden, the number of installations that the group stays below
+ * @param total the whole of which the count is a part
  */
 public record Proportion(
     @Nullable Figure count,
@@ -29,7 +30,10 @@ public record Proportion(
     return count != null && count.isZero();
   }
 
-  /** Returns a share without any number. Only a {@link Survey} decides when that is needed. */
+  /**
+   * Returns a copy without a count or a percentage, which outputs show as unknown. Only a {@link
+   * Survey} decides when that is needed.
+   */
   Proportion asUnknown() {
     return new Proportion(null, null, null, null, total);
   }
@@ -40,8 +44,8 @@ public record Proportion(
 
   /**
    * Returns whether two shares differ by clearly more than rounding can explain. Neighboring
-   * multiples do not: 49 and 51 are shown as 40 and 60. The answer follows from the shown numbers
-   * alone, so it reveals nothing more.
+   * rounded values do not, because 49 and 51 are shown as 40 and 60. The result depends only on the
+   * published numbers, so it reveals nothing more.
    */
   public boolean differsFrom(Proportion other, Threshold threshold) {
     if (isUnknown() || other.isUnknown() || isNobody() || other.isNobody()) {
@@ -57,7 +61,7 @@ public record Proportion(
     return (count == null ? hiddenCount : count.number().longValue()) / total.number().longValue();
   }
 
-  /** Without the decimal that an exact percentage has, for a sentence. */
+  /** Returns a copy whose percentage has no decimal, for use in a sentence. */
   public Proportion inWholePercent() {
     return count != null && percent != null && percent.number() instanceof Double
         ? new Proportion(count, count.wholePercentOf(total), null, null, total)

@@ -5,10 +5,13 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 
-/** Numbers and ranges with their units, as people read them. */
+/** Formats numbers and ranges with their units, such as "50 GB". */
 final class Quantity {
 
-  /** A larger unit, which is used from {@code from} on. */
+  /**
+   * A unit such as GB, with its size in base units. It is used for numbers of at least {@code
+   * from}.
+   */
   private record Scale(double from, double size, String name) {}
 
   private static final double DAY = 86_400;
@@ -40,7 +43,7 @@ final class Quantity {
 
   private Quantity() {}
 
-  /** A number: "1,200", "3.4 million", "50 GB", "17 min". */
+  /** Formats a number briefly, such as "1,200", "3.4 million", "50 GB" or "17 min". */
   static String of(long number, Unit unit) {
     return switch (unit) {
       case NONE -> scaled((double) number, OF_THINGS, 3);
@@ -52,16 +55,17 @@ final class Quantity {
   }
 
   /**
-   * A range of whole numbers.
+   * Formats a range of whole numbers, such as "2 to 4" or "10 or more".
    *
-   * @param from the lowest; any negative number if it has no lower end
-   * @param to the highest; {@link Long#MAX_VALUE} if it has no upper end
+   * @param from the lowest value, or any negative number if the range has no lower end
+   * @param to the highest value, or {@link Long#MAX_VALUE} if the range has no upper end
    */
   static String range(long from, long to, Unit unit) {
     if (to == Long.MAX_VALUE) {
       return from < 0 ? "any" : of(from, unit) + " or more";
     } else if (to < 0) {
-      // No size and no time is negative, so it stands for something else.
+      // A size or a time is never really negative. Servers use such values to mean "unset" or
+      // "unlimited".
       return unit == Unit.NONE ? "below 0" : "unset or unlimited";
     } else if (from < 0) {
       return "below " + of(to + 1, unit);

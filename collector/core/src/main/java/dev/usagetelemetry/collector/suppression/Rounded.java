@@ -1,10 +1,11 @@
 package dev.usagetelemetry.collector.suppression;
 
 /**
- * A rounded count, and what a reader can conclude from it about the true one.
+ * A rounded count, and the bounds that a reader can infer from it for the true count.
  *
- * @param least the true count is this or more
- * @param most and this or less
+ * @param shown the number that is published
+ * @param least the lowest possible true count
+ * @param most the highest possible true count
  */
 record Rounded(long shown, long least, long most) {
 
@@ -20,7 +21,7 @@ record Rounded(long shown, long least, long most) {
     return new Rounded(shown + count, least + count, most + count);
   }
 
-  /** Rounds this count further, to a multiple of {@code step} that is at least {@code min}. */
+  /** Rounds this count further, to a multiple of {@code step}, but not below {@code min}. */
   Rounded toMultipleOf(long step, long min) {
     var multiple = Math.round((double) shown / step) * step;
     return new Rounded(
@@ -29,7 +30,10 @@ record Rounded(long shown, long least, long most) {
         multiple + (step - 1) / 2 + (most - shown));
   }
 
-  /** No part exceeds its whole. */
+  /**
+   * Caps this count at the count of the whole that it is a part of, which separate rounding could
+   * otherwise exceed.
+   */
   Rounded within(Rounded whole) {
     return new Rounded(Math.min(shown, whole.shown), least, Math.min(most, whole.most));
   }

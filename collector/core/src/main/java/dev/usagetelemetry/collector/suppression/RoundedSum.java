@@ -5,19 +5,24 @@ import dev.usagetelemetry.collector.store.Records;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Sum} of counts of which coarse messages have rounded some down. */
+/**
+ * A {@link Sum} of counts, some of which agents may have rounded down for privacy. The true sum
+ * lies between a lower and an upper bound.
+ */
 public final class RoundedSum implements Records.Aggregate {
 
-  /** The aggregates of the second step. */
+  /**
+   * The SQL aggregates that combine the rows of {@link #partial} into one instance of this class.
+   */
   public static final String SQL =
       Sum.sql("counts") + ", sum(highest), " + Headcount.atLeastSql("rounded");
 
   private final Sum sum;
 
-  /** The total if each count was at the end of its step. */
+  /** The sum if each rounded count had the highest value that it may represent. */
   private final double highest;
 
-  /** How many installations may have rounded a count, at least. */
+  /** A lower bound of the number of installations that may have rounded a count. */
   private final long rounded;
 
   private RoundedSum(Sum sum, double highest, long rounded) {
@@ -27,9 +32,11 @@ public final class RoundedSum implements Records.Aggregate {
   }
 
   /**
-   * The aggregates of the first step, over rows with the column {@code _is_coarse}.
+   * Returns the SQL aggregates that sum a count for each installation. The rows must have the
+   * column {@code _is_coarse}.
    *
-   * @param scaled what is added for a count
+   * @param scaled maps the SQL for a count to the SQL for the value that is added, such as that
+   *     count per day
    */
   public static String partial(String count, UnaryOperator<String> scaled) {
     return "%s, highest: sum((%s)::DOUBLE), rounded: count(CASE WHEN _is_coarse AND %s > 1 THEN 1 END)"
@@ -39,12 +46,12 @@ public final class RoundedSum implements Records.Aggregate {
             count);
   }
 
-  /** The sum of a fleet that is larger by this factor. */
+  /** Returns this sum, scaled up to a fleet that is larger by the given factor. */
   public RoundedSum times(double factor) {
     return new RoundedSum(sum.times(factor), highest * factor, rounded);
   }
 
-  /** Whether any node has the count. */
+  /** Returns whether any node has reported the count. */
   public boolean isReported() {
     return sum.isReported();
   }
@@ -53,7 +60,10 @@ public final class RoundedSum implements Records.Aggregate {
     return sum.figure(threshold);
   }
 
-  /** Null unless it is higher. The difference is about the coarse nodes, so they must be many. */
+  /**
+   * Returns the upper bound, or null if it equals the lower bound or is hidden. The difference
+   * between the bounds comes only from installations that round, so there must be enough of them.
+   */
   public @Nullable Figure atMost(Threshold threshold) {
     var lower = atLeast(threshold);
     var upper = sum.withTotal(highest, rounded).figure(threshold);

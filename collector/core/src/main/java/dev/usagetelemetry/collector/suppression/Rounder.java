@@ -1,16 +1,22 @@
 package dev.usagetelemetry.collector.suppression;
 
-/** Rounds a part of a total that a reader knows, so that it tells of no small group. */
+/** Rounds counts whose total a reader knows, so that no small group can be found by subtraction. */
 record Rounder(int minGroup) {
 
-  /** A percentage that may be off by more points becomes a range. */
-  private static final int MOST_POINTS_OFF = 5;
+  /**
+   * If rounding may have moved a percentage by more than this many points, a range is published
+   * instead.
+   */
+  private static final int MAX_POINTS_OFF = 5;
 
   long nearestMultiple(long count) {
     return minGroup <= 1 ? count : Math.round((double) count / minGroup) * minGroup;
   }
 
-  /** About the size of the smallest group of average installations; a multiple of that group. */
+  /**
+   * Returns the step to which counts of nodes are rounded: {@code minGroup} times the average
+   * number of nodes in an installation.
+   */
   long step(Headcount all) {
     return minGroup <= 1
         ? 1
@@ -18,8 +24,9 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * A number that a small group stays below. A few installations may have any number of nodes, so
-   * this is the first of three limits that holds, of which none depends on the group.
+   * Returns a number that a small group's size stays below. A few installations may have any number
+   * of nodes, so this is the lowest of three fixed limits that fits: {@code minGroup}, the rounding
+   * step, or the total. None of these limits depends on the group's size.
    */
   long limit(Headcount small, Headcount all) {
     return small.count() < minGroup
@@ -28,10 +35,11 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Nobody and everybody are exact. Any small group stands as half of its {@link #limit}, also if
-   * it is the rest. Any other part is the nearest multiple of the smallest group.
+   * Rounds one part of a whole. A part that is empty or is the whole stays exact. If the part or
+   * its rest is a small group, that group is counted as half of its {@link #limit}. Any other part
+   * is rounded to the nearest multiple of {@code minGroup}.
    *
-   * @param whole both groups together, as they are shown
+   * @param whole the published count of both groups together
    */
   Rounded part(Headcount part, Headcount rest, Rounded whole) {
     if (part.count() == 0 || minGroup <= 1) {
@@ -44,7 +52,8 @@ record Rounder(int minGroup) {
     } else if (rest.isSmall(minGroup)) {
       var limit = limit(rest, part.plus(rest));
       var least = Math.max(minGroup, whole.least() - limit + 1);
-      // Below a wide limit, the middle could be far too high.
+      // If the limit is wide, the middle of the possible range could be far too high, so the lower
+      // bound is published.
       var shown = limit == minGroup ? Math.max(minGroup, whole.shown() - limit / 2) : least;
       return new Rounded(shown, least, whole.most() - 1);
     }
@@ -56,9 +65,10 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns the size of a large group beside a hidden one: the sum of both, less the nodes of half
-   * a smallest group. If a few installations have far more nodes than that, the deduction follows
-   * those nodes in steps of a factor of four, since the result would otherwise be far too high.
+   * Returns the approximate size of a large group next to a hidden group: the sum of both, minus
+   * the nodes of half a smallest publishable group. If the few hidden installations have far more
+   * nodes than that, the deduction grows in steps of a factor of four, because the result would
+   * otherwise be far too high.
    *
    * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
    *     is the same on all days
@@ -81,7 +91,10 @@ record Rounder(int minGroup) {
     return new Proportion(null, null, null, new Figure(minGroup), new Figure(whole.shown()));
   }
 
-  /** Only a count that nothing rounds gives a decimal. */
+  /**
+   * Returns a part's share of a whole. The percentage has a decimal only with {@code --min-group
+   * 1}, when no count is rounded.
+   */
   Proportion proportion(Rounded part, Rounded whole) {
     var count = new Figure(part.shown());
     var all = new Figure(whole.shown());
@@ -89,14 +102,17 @@ record Rounder(int minGroup) {
         part, whole, minGroup <= 1 ? count.percentOf(all) : count.wholePercentOf(all));
   }
 
-  /** A proportion with this percentage, or with a range if the true one may be far from it. */
+  /**
+   * Returns a share with the given percentage, or with a range if the true percentage may be more
+   * than 5 points away.
+   */
   Proportion proportion(Rounded part, Rounded whole, Figure percent) {
     var least = 100.0 * part.least() / whole.most();
     var most = 100.0 * part.most() / whole.least();
     var shown = percent.number().doubleValue();
     var isClose =
         part.equals(whole)
-            || (shown < 100 && Math.max(shown - least, most - shown) <= MOST_POINTS_OFF);
+            || (shown < 100 && Math.max(shown - least, most - shown) <= MAX_POINTS_OFF);
     var from = Math.max(1, (long) least);
     var to = Math.min(99, (long) Math.ceil(most));
     return new Proportion(

@@ -5,18 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Groups sizes in steps of 1, 2, 5, 10 and so on, and merges neighboring steps with few nodes. */
+/**
+ * Groups numbers into ranges that begin at 1, 2, 5, 10, 20 and so on, and merges neighboring ranges
+ * that have few installations.
+ */
 final class Steps {
 
-  /** The last step has no end: ten times as much is more than 64 bits hold. */
+  /**
+   * The lower end of the last range, which has no upper end because ten times this value exceeds a
+   * long.
+   */
   private static final long LAST = 1_000_000_000_000_000_000L;
 
   private Steps() {}
 
   /**
-   * The lower end of a value's step, as SQL; -1 stands for all below zero. A logarithm may be
-   * rounded up just below a power of ten, so it is lowered a little, and the leading digit may then
-   * be 10.
+   * Returns an SQL expression for the lower end of a number's range, which is -1 for all negative
+   * numbers. A logarithm may be rounded up just below a power of ten, so it is lowered slightly,
+   * and the leading digit may then be 10.
    */
   static String lowerEnd(String number) {
     var value = "(%s)::BIGINT".formatted(number);
@@ -27,28 +33,30 @@ final class Steps {
   }
 
   /**
-   * One or more steps.
+   * One bar of a chart of numbers: a single step, or several neighboring steps.
    *
    * @param from the lowest value
    * @param to the highest value
    */
   record Range(Cell cell, long from, long to) {
 
-    /** The SQL condition that its nodes meet. */
+    /** Returns an SQL condition that is true if the given value lies in this range. */
     String condition(String value) {
       return "(%s) BETWEEN %d AND %d".formatted(value, from, to);
     }
   }
 
   /**
-   * Returns the ranges of all nodes, in order. A step with enough installations is a range of its
-   * own. The rare steps between two such steps are merged until a range has enough; if all of them
-   * together are too few, {@link Grouping} moves their range into "other".
+   * Returns the ranges of all nodes, in ascending order. A step with enough installations is a
+   * range of its own. The rare steps between two such steps are merged until a range has enough
+   * installations. If all of them together are too few, {@link Grouping} moves their range into
+   * "other".
    *
-   * <p>The ends of a chart would tell the least and the greatest value of anybody, so a range of
-   * rare steps begins where the previous range ends, and is open if it is the last.
+   * <p>The ends of a range must not reveal the lowest or highest value of a single installation. So
+   * a range of rare steps begins where the previous range ends, and has no upper end if it is the
+   * last.
    *
-   * @param counts nodes by the lower end of their step
+   * @param counts the nodes by the lower end of their step
    * @param unit the text after a number, such as " days"
    */
   static List<Range> of(int minGroup, Map<Long, Headcount> counts, String unit) {
@@ -78,7 +86,8 @@ final class Steps {
         members = Headcount.NONE;
       }
     }
-    // A range that has every possible value, such as "0 or more", says nothing.
+    // A single range that includes every possible value, such as "0 or more", tells the reader
+    // nothing.
     var hasEveryValue =
         ranges.size() == 1 && ranges.get(0).from() <= 0 && ranges.get(0).to() == Long.MAX_VALUE;
     return hasEveryValue ? List.of() : ranges;
@@ -97,7 +106,7 @@ final class Steps {
         : to < 1000 ? from + " to " + to + unit : number(from) + " to " + number(to + 1) + unit;
   }
 
-  /** The highest value of a step. */
+  /** Returns the highest value of the step that begins at the given number, such as 49 for 20. */
   private static long highest(long step) {
     if (step <= 0) {
       return step;
@@ -112,7 +121,7 @@ final class Steps {
     return (step / power == 2 ? 5 * power : step / power == 5 ? 10 * power : 2 * power) - 1;
   }
 
-  /** As people read it: 20k, 5M, 100G. */
+  /** Formats a round number briefly, such as 20k, 5M or 100G. */
   private static String number(long value) {
     var units = List.of("", "k", "M", "G", "T", "P");
     var rest = value;

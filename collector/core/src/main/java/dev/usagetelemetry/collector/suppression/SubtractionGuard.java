@@ -11,26 +11,28 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps two charts from revealing a small group together. If all nodes of one group are in a group
- * of another chart, a reader who knows that can subtract: brokers without a controller are brokers.
- * If two groups have no node in common, a reader can subtract both from all nodes. If only a few
- * installations would be left, the numbers of the second chart are rounded. That chart is left out
- * only if these few have so many nodes that rounding would not hide them.
+ * Keeps two charts from revealing a small group when they are read together. If one chart's group
+ * contains a group of another chart, a reader can subtract them, such as brokers that are
+ * controllers from all brokers. If two groups have no node in common, a reader can subtract both
+ * from all nodes. If such a subtraction would leave only a few installations, the numbers of the
+ * second chart are rounded. That chart is left out only if these few installations have so many
+ * nodes that rounding would not hide them.
  */
 public final class SubtractionGuard {
 
   /**
-   * What a subtraction leaves.
+   * The nodes that remain when a reader subtracts one chart's group from another's.
    *
-   * @param installations the difference of the two charts' counts of installations
-   * @param condition that its nodes meet, as SQL
+   * @param installations the difference between the two groups' numbers of installations
+   * @param condition an SQL condition that selects the remaining nodes
    */
   private record Rest(long nodes, long installations, String condition) {}
 
   /**
-   * A chart that may be shown.
+   * A chart that is safe to publish.
    *
-   * @param installations that have a node in each group; empty if they would reveal a small group
+   * @param installations for each group, the installations that have a node in it; an empty list if
+   *     these numbers would reveal a small group
    */
   public record Guarded(Division division, List<@Nullable Figure> installations) {}
 
@@ -45,7 +47,10 @@ public final class SubtractionGuard {
     this.rounder = new Rounder(threshold.minGroup());
   }
 
-  /** Returns the charts of the active nodes that may be shown. The first chart is never changed. */
+  /**
+   * Returns the charts that may be published, some of them rounded. Earlier charts take precedence,
+   * so the first chart is never changed.
+   */
   public static List<Guarded> of(Relation nodes, List<Division> divisions, Threshold threshold)
       throws SQLException {
     return new SubtractionGuard(nodes, divisions, threshold).guard(divisions);
@@ -55,7 +60,7 @@ public final class SubtractionGuard {
     var minGroup = rounder.minGroup();
     var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0);
     var guarded = new ArrayList<Guarded>();
-    // By the place of each chart that is shown: what its numbers are multiples of.
+    // Maps the index of each published chart to the step to which its numbers are rounded.
     var steps = new TreeMap<Integer, Long>();
     var withInstallations = new BitSet();
     for (var second = 0; second < divisions.size(); second++) {
@@ -97,8 +102,8 @@ public final class SubtractionGuard {
   }
 
   /**
-   * The installations that only the larger group has are all in the rest, which spares most
-   * queries.
+   * Returns whether the remainder of a subtraction is a small group. The difference of the
+   * installations is a lower bound, so the exact query is needed only if that difference is small.
    */
   private boolean isSmall(Rest rest) throws SQLException {
     var minGroup = rounder.minGroup();
@@ -107,8 +112,9 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Counts the installations with a node in each group. A cluster may be in several groups. If only
-   * a few are, the two largest groups give them up, so that the counts add up to the total.
+   * Counts the installations that have a node in each group. A cluster may be in several groups. If
+   * only a few clusters are, they are deducted from the two largest groups, so that the counts add
+   * up to the total and do not reveal them.
    */
   private List<@Nullable Figure> installations(int at, Division division) {
     var total = overlaps.installations();
@@ -154,7 +160,10 @@ public final class SubtractionGuard {
     return rests;
   }
 
-  /** Null unless one group contains the other, or they have no node in common. */
+  /**
+   * Returns what a reader could compute from two groups by subtraction. That is null unless one
+   * group contains the other, or they have no node in common.
+   */
   private @Nullable Rest rest(int first, int a, int second, int b) {
     var inA = divisions.get(first).groups().get(a).condition();
     var inB = divisions.get(second).groups().get(b).condition();

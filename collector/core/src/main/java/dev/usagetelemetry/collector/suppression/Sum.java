@@ -6,15 +6,19 @@ import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sum over nodes, and the rule for showing it. A sum tells about single installations if few have
- * contributed, if one outweighs the rest, or if it is exact enough to be subtracted from another.
+ * A sum over nodes, and the rule for publishing it. A sum would reveal single installations if few
+ * have contributed, if one outweighs the rest, or if the sum is exact enough to be subtracted from
+ * another.
  *
- * <p>A query takes two steps. The first groups by {@link #BY_INSTALLATION} and selects {@link
- * #partial}, and the second selects {@link #sql} of that.
+ * <p>The query has two steps. The first groups by {@link #BY_INSTALLATION} and selects {@link
+ * #partial}, and the second selects {@link #sql} from that result.
  */
 public final class Sum implements Records.Aggregate {
 
-  /** Several installations may share a slot, which can only hide more. */
+  /**
+   * The columns by which the first step groups nodes into installations. Several installations may
+   * share a slot, which can only cause more to be hidden.
+   */
   public static final String BY_INSTALLATION = "_slot, _share";
 
   private static final MathContext PUBLISHED = new MathContext(2);
@@ -26,11 +30,11 @@ public final class Sum implements Records.Aggregate {
   private final double largest;
 
   /**
-   * A sum.
+   * Creates a sum from a query's row.
    *
-   * @param reporters the installations that have the number, at least
-   * @param contributors those with a number above zero
-   * @param largest the most that one installation contributes
+   * @param reporters a lower bound of the installations that have reported the number
+   * @param contributors a lower bound of the installations whose number is above zero
+   * @param largest the most that a single installation contributes
    */
   private Sum(boolean isReported, long reporters, long contributors, double total, double largest) {
     this.isReported = isReported;
@@ -41,8 +45,8 @@ public final class Sum implements Records.Aggregate {
   }
 
   /**
-   * The aggregates of the first step, over a number that is not negative. Each has its name before
-   * it, which both a SELECT and a struct allow.
+   * Returns the SQL aggregates that sum a non-negative number for each installation. They are
+   * written as {@code name: expression}, which works both in a SELECT and in a struct.
    */
   public static String partial(String name, String number) {
     return ("%1$s_reporters: count(%2$s), %1$s_contributors: count(nullif(%2$s, 0)),"
@@ -50,7 +54,10 @@ public final class Sum implements Records.Aggregate {
         .formatted(name, number);
   }
 
-  /** The aggregates of the second step. */
+  /**
+   * Returns the SQL aggregates that combine the rows of {@link #partial} with this name into one
+   * sum.
+   */
   public static String sql(String name) {
     return "sum(%1$s_reporters) > 0, %2$s, %3$s, sum(%1$s_total), max(if(_slot IS NULL, %1$s_largest, %1$s_total))"
         .formatted(
@@ -59,24 +66,30 @@ public final class Sum implements Records.Aggregate {
             Headcount.atLeastSql(name + "_contributors"));
   }
 
-  /** The sum of a fleet that is larger by this factor. */
+  /** Returns this sum, scaled up to a fleet that is larger by the given factor. */
   Sum times(double factor) {
     return new Sum(isReported, reporters, contributors, total * factor, largest * factor);
   }
 
   /**
-   * Another total over the same reporters, in which this many installations make the difference.
+   * Returns a sum over the same installations with another total.
+   *
+   * @param differing the number of installations that cause the difference, which must be large
+   *     enough for the new total to be published
    */
   Sum withTotal(double other, long differing) {
     return new Sum(isReported, reporters, differing, other, largest);
   }
 
-  /** Whether any node has the number. */
+  /** Returns whether any node has reported the number. */
   boolean isReported() {
     return isReported;
   }
 
-  /** The total, with two significant digits unless all may be shown; null if it is hidden. */
+  /**
+   * Returns the total with two significant digits, or exactly with {@code --min-group 1}. Returns
+   * null if too few installations contribute, or if one contributes more than half.
+   */
   public @Nullable Figure figure(Threshold threshold) {
     if (!isReported || total >= Long.MAX_VALUE / 2.0) {
       return null;

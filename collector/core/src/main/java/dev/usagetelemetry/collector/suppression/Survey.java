@@ -5,19 +5,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * How many nodes, installations or services answer a question with yes, no or unknown, and whether
- * all messages were read.
+ * Counts how many nodes, installations or services answer a question with yes, no or unknown, and
+ * records whether all messages could be read.
  *
  * <p>This class alone decides whether an output may say "nobody" (contributing/decisions/0042). The
- * number of yeses is zero only if somebody was asked, everybody has answered, and no message is
- * missing. Otherwise an unknown share stands in place of the zero. Instances are immutable.
+ * number of yeses is zero only if the survey has members, all have answered, and no message is
+ * missing. Otherwise the share is published as unknown instead of zero. Instances are immutable.
  */
 public final class Survey {
 
   /**
    * The members that give one answer.
    *
-   * @param limit a number that the members stay below if their count is hidden
+   * @param limit if their count is hidden, a number that the count stays below
    */
   record Group(Proportion share, Figure limit) {}
 
@@ -44,10 +44,11 @@ public final class Survey {
   }
 
   /**
-   * Adds up surveys that have no member in common. The sum uses only numbers that are shown anyway:
-   * a hidden group counts as unknown, with the largest size that it can have.
+   * Adds up surveys that have no member in common. The sum uses only numbers that are published
+   * anyway: a hidden group counts as unknown, with the largest size that it can have.
    *
-   * @param completeness whether the list has everybody. The sum is also incomplete if a part is
+   * @param completeness whether the list covers all members. The sum is also incomplete if any part
+   *     is
    */
   public static Survey sum(List<Survey> parts, Completeness completeness) {
     var yeses = shown(parts, part -> part.yes);
@@ -89,22 +90,34 @@ public final class Survey {
     return new Group(new Proportion(members, members.percentOf(all), null, null, all), members);
   }
 
-  /** Returns the members that answer yes; unknown in place of nobody unless that is certain. */
+  /**
+   * Returns the share of the members that answer yes. If none does, the share is unknown rather
+   * than zero, unless all members have answered and no message is missing.
+   */
   public Proportion yes() {
     return subsetOfYes(yes.share);
   }
 
-  /** Applies the rule of {@link #yes} to some of the yeses, such as those of one severity. */
+  /**
+   * Turns a zero into unknown for a subset of the yeses, such as one severity, by the same rule as
+   * {@link #yes}.
+   */
   Proportion subsetOfYes(Proportion subset) {
     return subset.isNobody() && !isConclusive() ? subset.asUnknown() : subset;
   }
 
-  /** Returns the members without an answer; unknown in place of nobody if messages are missing. */
+  /**
+   * Returns the share of the members without an answer. If messages are missing, a share of zero
+   * becomes unknown.
+   */
   public Proportion unknown() {
     return unknown.share.isNobody() && !isComplete() ? unknown.share.asUnknown() : unknown.share;
   }
 
-  /** Returns the members that are known to answer no. This is a lower bound, and no all-clear. */
+  /**
+   * Returns the share of the members that are known to answer no. This is a lower bound, and does
+   * not prove that nobody answers yes.
+   */
   public Proportion no() {
     return no.share;
   }
@@ -114,12 +127,12 @@ public final class Survey {
     return yes().isNobody();
   }
 
-  /** Returns whether nobody was asked. */
+  /** Returns whether the survey has no members. */
   public boolean isEmpty() {
     return yes.share.total().isZero();
   }
 
-  /** Returns the survey of the opposite question. */
+  /** Returns the survey of the opposite question, with yes and no swapped. */
   public Survey negated() {
     return new Survey(no, unknown, yes, completeness);
   }

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.collector.suppression;
 
-/** An answer in three-valued logic. The constants are ordered from the worst to the best. */
+/**
+ * An answer in three-valued logic. The constants are ordered from the worst to the best, for a
+ * question about a risk.
+ */
 public enum Ternary {
   YES,
   UNKNOWN,

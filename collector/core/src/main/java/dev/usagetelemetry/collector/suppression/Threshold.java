@@ -12,10 +12,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that turn counts into {@link Figure}s. A group is small if fewer than {@code
- * --min-group} installations are known to be behind it, however many nodes it has. A count of nodes
- * therefore comes as a {@link Headcount}, and a bare number is one of installations. Each rule
- * returns null for what it hides. Sums have their rules in {@link Sum}, and lines in {@link Trend}.
+ * The rules that turn counts into publishable {@link Figure}s. A group is small if fewer than
+ * {@code --min-group} installations are known to be behind it, however many nodes it has. A count
+ * of nodes is therefore passed as a {@link Headcount}, while a plain number is a count of
+ * installations. Each rule returns null for a number that it hides. The rules for sums are in
+ * {@link Sum}, and those for lines in {@link Trend}.
  */
 public final class Threshold {
 
@@ -23,92 +24,124 @@ public final class Threshold {
   private final Rounder rounder;
 
   /**
-   * Only the command line makes one, from {@code --min-group}.
+   * Creates the threshold. Only the command line does so, from {@code --min-group}.
    *
-   * @param minGroup how many installations a group needs to be shown
+   * @param minGroup the number of installations that a group needs to be published
    */
   public Threshold(int minGroup) {
     this.minGroup = minGroup;
     this.rounder = new Rounder(minGroup);
   }
 
-  /** For the outputs, which state it. Code that makes figures must use a rule instead. */
+  /**
+   * Returns the minimum group size, so that an output can state it. Code that makes figures must
+   * call one of the rules instead of comparing with this number.
+   */
   @JsonValue
   public int minGroup() {
     return minGroup;
   }
 
-  /** Whether single installations may be shown, as with {@code --min-group 1}. */
+  /** Returns whether even single installations may be shown, as with {@code --min-group 1}. */
   public boolean hidesNothing() {
     return minGroup <= 1;
   }
 
-  /** An exact count. For one of several that add up to a total, use {@link #breakdown}. */
+  /**
+   * Returns an exact count of installations, or null if they are too few. For one of several counts
+   * that add up to a total, use {@link #breakdown}.
+   */
   public @Nullable Figure count(long installations) {
     return installations < minGroup ? null : new Figure(installations);
   }
 
-  /** The exact size of a group that is not empty. */
+  /**
+   * Returns the exact size of a group, or null if the group is empty or has too few installations.
+   */
   public @Nullable Figure count(Headcount group) {
     return group.isEnough(minGroup) ? new Figure(group.count()) : null;
   }
 
-  /** An exact count, but never zero. */
+  /** Returns an exact count of installations, or null if it is zero or too small. */
   public @Nullable Figure nonZeroCount(long installations) {
     return installations == 0 ? null : count(installations);
   }
 
-  /** An exact count, also zero, which sets nobody apart. */
+  /**
+   * Returns an exact count of installations, or null if it is too small. Zero is returned as a
+   * figure, because it singles nobody out.
+   */
   public @Nullable Figure countOrZero(long installations) {
     return installations == 0 ? new Figure(0) : count(installations);
   }
 
-  /** What stands in place of a hidden count of installations. */
+  /** Returns the number that a hidden count of installations is said to be "fewer than". */
   public Figure limit() {
     return new Figure(minGroup);
   }
 
-  /** The sum of counts that are shown anyway, so it tells nothing new. Zero if there are none. */
+  /**
+   * Adds up counts that are already published, which reveals nothing new. The sum of no counts is
+   * zero.
+   */
   public Figure total(List<Figure> shown) {
     return new Figure(shown.stream().mapToLong(each -> each.number().longValue()).sum());
   }
 
-  /** Groups that add up to all nodes, from the nodes with each label. */
+  /**
+   * Returns the publishable groups of a chart in which each node is in exactly one group.
+   *
+   * @param nodes the nodes by their group's label
+   */
   public Breakdown breakdown(Map<String, Headcount> nodes) {
     return Grouping.of(minGroup, Integer.MAX_VALUE, nodes).breakdown(rounder, null);
   }
 
-  /** Returns a {@link #breakdown} for each day of a chart, with one decision for all days. */
+  /**
+   * Returns a {@link #breakdown} for each day of a chart. Whether numbers must be approximate is
+   * decided once for all days.
+   */
   public <K> Map<K, Breakdown> breakdowns(SortedMap<K, Map<String, Headcount>> days) {
     return Grouping.ofDays(rounder, days);
   }
 
   /**
-   * Returns whether both a part and its total may be shown, since neither it nor the rest is small.
+   * Returns whether both a part and its total may be published, which requires that neither the
+   * part nor the rest is a small group.
    */
   public boolean maySetApart(long part, long total) {
     return !isSmall(part) && !isSmall(total - part);
   }
 
-  /** The lower end of a range that is not empty. A small one becomes 1, which says nothing. */
+  /**
+   * Returns the lower end of a range of installations. A lower end below the threshold is published
+   * as 1, which reveals nothing.
+   */
   public Figure lowerEnd(long from) {
     return new Figure(from < minGroup ? 1 : from);
   }
 
-  /** The upper end of a range, raised until its distance from the lower one is no small group. */
+  /**
+   * Returns the upper end of a range of installations, or null if it is too small. It is raised if
+   * its distance from the lower end would reveal a small group.
+   */
   public @Nullable Figure upperEnd(long from, long to) {
     return to < minGroup ? null : new Figure(isSmall(to - from) ? from + minGroup : to);
   }
 
   /**
-   * A count that belongs to no chart, as the nearest multiple of the smallest group, so that nobody
-   * can find a small group by comparing it with a chart. Zero is shown.
+   * Rounds a count that belongs to no chart to the nearest multiple of the minimum group size, so
+   * that comparing it with a chart reveals no small group. Returns zero for an empty group, and
+   * null for a small group.
    */
   public @Nullable Figure rounded(Headcount group) {
     return group.isSmall(minGroup) ? null : new Figure(rounder.nearestMultiple(group.count()));
   }
 
-  /** Some of a group that is shown, {@link #rounded}: never more, and nothing if it is hidden. */
+  /**
+   * Returns the {@link #rounded} size of a part of a published group. The result never exceeds the
+   * group's count, and is null if either is hidden.
+   */
   public @Nullable Figure roundedPartOf(Proportion group, Headcount part) {
     var all = group.count();
     var some = rounded(part);
@@ -116,9 +149,9 @@ public final class Threshold {
   }
 
   /**
-   * The cells of a cross table, rounded down to about the nodes of the smallest group. A smaller
-   * cell is null. Empty if rounding would not hide the nodes of a few installations from a reader
-   * who subtracts.
+   * Rounds the cells of a cross table down to a multiple of {@link #step}. A cell below that step
+   * becomes null. The result is empty if a cell has many nodes of only a few installations, which
+   * rounding would not hide.
    *
    * @param all the nodes of all cells
    */
@@ -134,17 +167,21 @@ public final class Threshold {
     return Optional.of(figures);
   }
 
-  /** What {@link #cells} rounds to. */
+  /**
+   * Returns the step to which {@link #cells} rounds: about the nodes of a smallest publishable
+   * group.
+   */
   public Figure step(Headcount all) {
     return new Figure(rounder.step(all));
   }
 
   /**
-   * Some of those that report a property, for a chart that no guard compares with the others. Both
-   * the count and its total are rounded, so that neither tells how many do not report it.
+   * Returns the share that has a property among those that report it, for a chart that {@link
+   * SubtractionGuard} does not check. Both the count and its total are rounded, so that neither
+   * reveals how many do not report the property.
    *
-   * @param silent those whose messages do not tell
-   * @return null if too few report it
+   * @param silent the members whose messages lack the property's field
+   * @return null if too few report the property
    */
   public @Nullable Proportion proportion(Headcount with, Headcount without, Headcount silent) {
     var reporting = with.plus(without);
@@ -158,10 +195,11 @@ public final class Threshold {
   }
 
   /**
-   * Returns a {@link #proportion} as a survey of those that report the property, or null if they
-   * are too few.
+   * Returns a {@link #proportion} as a survey of the members that report the property, or null if
+   * they are too few.
    *
-   * @param completeness incomplete if anybody who could have reported the property has not
+   * @param completeness incomplete if any member that could have reported the property has not done
+   *     so
    */
   public @Nullable Survey survey(
       Headcount with, Headcount without, Headcount silent, Completeness completeness) {
@@ -178,20 +216,27 @@ public final class Threshold {
         completeness);
   }
 
-  /** Rounds one group for each {@link Ternary}, for a table that no guard compares. */
+  /**
+   * Rounds the groups that answer yes, unknown and no, in that order, for a table that {@link
+   * SubtractionGuard} does not check.
+   */
   public Partition partition(List<Partition.Group> groups) {
     return Partition.of(rounder, groups);
   }
 
   /**
-   * The percentages of counts that are shown anyway, with one decimal, so that they add up to 100.
+   * Returns the percentages of counts that are already published. They have one decimal, and add up
+   * to exactly 100.
    */
   public List<Figure> percents(List<Figure> shown) {
     var counts = shown.stream().map(each -> each.number().longValue()).toList();
     return LongStream.of(Partition.apportion(counts, 1000)).mapToObj(Figure::ofTenths).toList();
   }
 
-  /** A share of time in whole percent, rounded down. It is a mean, so many must be behind it. */
+  /**
+   * Returns a fraction of time in whole percent, rounded down. The fraction is a mean over
+   * installations, so it is hidden if they are too few.
+   */
   public @Nullable Figure percentOfTime(double share, long installations) {
     return installations < minGroup
         ? null
@@ -199,8 +244,9 @@ public final class Threshold {
   }
 
   /**
-   * How many there would be in one exposure, at the rate of a group's installations in another. A
-   * reader may know both exposures, so the group must not be small.
+   * Scales a group's number of installations from one amount of observation to another, such as
+   * from one number of node-days to another. A reader may know both amounts and undo the scaling,
+   * so a small group gives null.
    */
   public @Nullable Figure extrapolated(Headcount group, double fromExposure, double toExposure) {
     return group.isSmall(minGroup)
@@ -208,12 +254,18 @@ public final class Threshold {
         : new Figure(Math.round(toExposure * group.shares() / fromExposure));
   }
 
-  /** A value that half of a group reaches. */
+  /**
+   * Returns the given median of a group as a figure, or null if the group has too few
+   * installations.
+   */
   public @Nullable Figure median(long value, Headcount all) {
     return all.isEnough(minGroup) ? new Figure(value) : null;
   }
 
-  /** A moment in seconds since 1970. It may be that of one server. */
+  /**
+   * Returns a point in time in seconds since 1970. It could identify a single server, so it is null
+   * unless nothing is hidden.
+   */
   public @Nullable Figure time(Instant moment) {
     return hidesNothing() ? new Figure(moment.getEpochSecond()) : null;
   }
@@ -222,12 +274,12 @@ public final class Threshold {
     return installations > 0 && installations < minGroup;
   }
 
-  /** In place of a hidden count in a sentence: "fewer than 20". */
+  /** Returns the words that replace a hidden count in a sentence, such as "fewer than 20". */
   public String fewerThan() {
     return "fewer than " + minGroup;
   }
 
-  /** What counts are rounded to, for a sentence: "a multiple of 20". */
+  /** Returns the words that say what counts are rounded to, such as "a multiple of 20". */
   public String multiple() {
     return "a multiple of " + minGroup;
   }

@@ -7,20 +7,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules for a line over days. One gap among zeros would name the day on which a few
- * installations did something, and so would one dip in a line of everybody. So a line shows "a few"
- * and "nobody" alike if it has both, and likewise "all but a few" and "everybody".
+ * The rules for publishing a line over days. A single gap among zeros would reveal the day on which
+ * a few installations did something, and so would a single dip in a line that otherwise includes
+ * everybody. So if a line has days with "a few" and days with "nobody", it shows both alike. The
+ * same holds for "all but a few" and "everybody".
  */
 public final class Trend {
 
-  /** The nodes of a day that have a property, and all others. */
+  /** The nodes of one day that have a property, and those that do not. */
   public record Day(Headcount with, Headcount without) {}
 
   private Trend() {}
 
   /**
-   * Returns the rounded nodes of each day that may be shown. The line keeps its level until the
-   * nodes have changed by half a step, so that 49, 51, 49 is not drawn as 40, 60, 40.
+   * Returns the rounded number of nodes for each day that may be published. The line keeps its
+   * level until the nodes have changed by half a rounding step, so that 49, 51, 49 is not drawn as
+   * 40, 60, 40.
    */
   public static Map<LocalDate, Figure> of(Map<LocalDate, Day> days, Threshold threshold) {
     var minGroup = threshold.minGroup();
@@ -52,15 +54,16 @@ public final class Trend {
       }
       line.put(entry.getKey(), Optional.ofNullable(count).map(each -> new Figure(each.shown())));
     }
-    return withoutTellingGaps(line, threshold);
+    return withoutRevealingGaps(line, threshold);
   }
 
   /**
-   * The figures of a line, without its zeros if any figure is hidden.
+   * Returns the figures of a line. If any day is hidden, the zeros are left out too, so that a gap
+   * does not reveal a small group.
    *
-   * @param line empty where a figure is hidden; a day without messages is missing
+   * @param line has an empty value for a hidden day, and no entry for a day without messages
    */
-  public static Map<LocalDate, Figure> withoutTellingGaps(
+  public static Map<LocalDate, Figure> withoutRevealingGaps(
       Map<LocalDate, Optional<Figure>> line, Threshold threshold) {
     var hasGaps = !threshold.hidesNothing() && line.containsValue(Optional.<Figure>empty());
     var shown = new HashMap<LocalDate, Figure>();

@@ -1,7 +1,7 @@
 /**
- * Hides small groups of nodes, so that no figure shows one and no reader can compute one from two
- * figures. Only this package makes a {@link dev.usagetelemetry.collector.suppression.Figure}. It
- * knows nothing of estimates or charts.
+ * Hides small groups of installations, so that no figure shows such a group and no reader can
+ * compute one from two figures. Only this package can create a {@link
+ * dev.usagetelemetry.collector.suppression.Figure}. It knows nothing about estimates or charts.
  */
 @NullMarked
 package dev.usagetelemetry.collector.suppression;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.collector.KnownComponents;
 import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Catalog;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.advisory.RunningVersion;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.release.AsOf;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
@@ -150,11 +150,11 @@ class AgeOfKnowledgeTest {
     var source = new Advisories.Source("shop", Files.createDirectory(folder.resolve("osv")));
     var shop = List.of(new RunningVersion("shop", "2.0.0"));
 
-    assertThat(catalog(source).riskOf(shop, TODAY).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(catalog(source).riskOf(shop, TODAY).verdict()).isEqualTo(AffectedStatus.UNKNOWN);
     assertThat(warnings).singleElement().asString().endsWith("put a file there that has only []");
 
     write("osv/none.json", "[]", "2020-01-01");
-    assertThat(catalog(source).riskOf(shop, TODAY).verdict()).isEqualTo(Verdict.UNAFFECTED);
+    assertThat(catalog(source).riskOf(shop, TODAY).verdict()).isEqualTo(AffectedStatus.UNAFFECTED);
     assertThat(isStale(source)).isFalse();
   }
 

@@ -35,7 +35,7 @@ public final class Fleet {
     var left = nodes;
     for (var at = 0; at < products.size(); at++) {
       var share = at == products.size() - 1 ? left : left - left / 2;
-      installations.addAll(Population.of(products.get(at), share, seed, first, last));
+      installations.addAll(InstallationGenerator.of(products.get(at), share, seed, first, last));
       left -= share;
     }
     return new Fleet(last, installations);

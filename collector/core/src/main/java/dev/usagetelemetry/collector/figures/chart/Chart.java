@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chart and the table behind it.
+ * A chart and the table of numbers behind it. The components are keys of figures.json.
  *
- * @param id within its product
- * @param words its description for people
- * @param columns of the table
- * @param rows of the table; the first cell names the row
- * @param installations that have a node in each row; a number is missing if it is too small to be
- *     shown, and the list if none can be
- * @param labels of the rows for people, if they differ from the first cells
+ * @param id identifies the chart within its product
+ * @param words the description that the page shows
+ * @param columns the names of the table's columns
+ * @param rows the table's rows, each with its name in the first cell
+ * @param installations for each row, the installations that have a node in it. An entry is null if
+ *     it is too small to be shown, and the list is empty if no entry may be shown
+ * @param labels the rows' names as the page shows them; empty if they equal the first cells
  */
 public record Chart(
     String id,
@@ -32,12 +32,18 @@ public record Chart(
     List<@Nullable Figure> installations,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> labels) {
 
-  /** The id of the chart of all features. No field has a colon. */
+  /**
+   * The id of the chart that compares the use of all features. It cannot clash with a field's
+   * chart, because no field name contains a colon.
+   */
   public static final String FEATURES = "uses:all";
 
   private static final String AT_MOST = "percent at most";
 
-  /** Begins the id of a tally of uses. Any other has its key, as a tally by version does. */
+  /**
+   * The prefix of the id of a chart that shows a tally of uses. The chart of any other tally has
+   * the field's key as its id.
+   */
   public static final String OF_USES = "uses-of:";
 
   public Chart(
@@ -46,15 +52,18 @@ public record Chart(
   }
 
   /**
-   * A chart of shares, whose third column is a percentage. If any of them is a range, that column
-   * has the lower ends, and a last one is added for the upper ends.
+   * Returns a bar chart of shares, whose third column is a percentage. If any percentage is a
+   * range, that column has the lower ends, and a last column is added for the upper ends.
    */
   public static Chart ofShares(
       String id, String title, String words, List<String> columns, List<Share> shares) {
     return of(id, title, words, Kind.SHARES, columns, shares);
   }
 
-  /** Returns a chart of either kind of bars, with ranges as in {@link #ofShares}. */
+  /**
+   * Returns a bar chart of the given kind. Percentages that are ranges get an extra column, as in
+   * {@link #ofShares}.
+   */
   public static Chart of(
       String id, String title, String words, Kind kind, List<String> columns, List<Share> shares) {
     var hasRange = shares.stream().anyMatch(share -> share.percentAtMost() != null);
@@ -69,7 +78,7 @@ public record Chart(
             .toList());
   }
 
-  /** A row of a chart of shares, and the upper end of its percentage if that is a range. */
+  /** A row of a bar chart, with the upper end of its percentage if that percentage is a range. */
   public record Share(Row row, @Nullable Figure percentAtMost) {}
 
   public Chart withInstallations(List<@Nullable Figure> numbers) {
@@ -83,8 +92,8 @@ public record Chart(
   }
 
   /**
-   * The same with percentages that add up to 100, if its bars have each node once and a single
-   * number.
+   * Returns a copy whose percentages are rounded so that they add up to 100. The chart is returned
+   * unchanged if a node can be in several bars, or if a bar is hidden or has a range.
    */
   public Chart addingUp(Threshold threshold) {
     if (kind != Kind.BARS
@@ -102,24 +111,32 @@ public record Chart(
     return new Chart(id, title, words, kind, columns, bars, installations, labels);
   }
 
-  /** Whether each row has a value of the chart's field, and its nodes. */
+  /**
+   * Returns whether each row is one value of the chart's field, with the number of nodes that have
+   * it.
+   */
   public boolean hasGroups() {
     return kind == Kind.BARS || (kind == Kind.SHARES && !hasUses());
   }
 
-  /** Whether each row has a feature, and its users. */
+  /** Returns whether each row is a feature, with the number of its users. */
   public boolean hasUses() {
     return id.equals(FEATURES) || id.startsWith(OF_USES);
   }
 
-  /** The columns that people see. */
+  /**
+   * Returns the column names for the page, with "installations" added if the chart has those
+   * numbers.
+   */
   public List<String> header() {
     return installations.isEmpty()
         ? columns
         : Stream.concat(columns.stream(), Stream.of("installations")).toList();
   }
 
-  /** The rows that people see. */
+  /**
+   * Returns the rows for the page, with their display labels and their numbers of installations.
+   */
   public List<Row> table() {
     var table = new ArrayList<Row>();
     for (var at = 0; at < rows.size(); at++) {
@@ -129,19 +146,22 @@ public record Chart(
     return table;
   }
 
-  /** How a chart is drawn. */
+  /** The ways in which the page can draw a chart. */
   public enum Kind {
-    /** One line per column, over days. */
+    /** A line chart with days on the x-axis, and one line for each column. */
     LINE,
-    /** One line per column, over the numbers in the first one. */
+    /**
+     * A line chart with the first column's numbers on the x-axis, and one line for each other
+     * column.
+     */
     CURVE,
-    /** Columns on top of each other, over days. */
+    /** A stacked chart with days on the x-axis, and one band for each column. */
     STACK,
-    /** A bar for each row. */
+    /** A bar chart with one bar for each row. */
     BARS,
-    /** A bar for each row, of nodes or installations that may be in several rows. */
+    /** A bar chart in which a node or installation may count in several bars. */
     SHARES,
-    /** A table alone. */
+    /** A table without any graphic. */
     TABLE
   }
 }

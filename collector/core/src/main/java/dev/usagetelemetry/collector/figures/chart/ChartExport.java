@@ -4,7 +4,10 @@ import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.time.LocalDate;
 import java.util.List;
 
-/** The metrics and tables of the headlines and charts, whichever question they answer. */
+/**
+ * Converts any headline or chart into Prometheus metrics and into rows for the command {@code
+ * query}.
+ */
 public final class ChartExport {
 
   private static final int HISTORY_DAYS = 60;
@@ -86,7 +89,10 @@ public final class ChartExport {
     }
   }
 
-  /** Prometheus has no past right after its setup, so a dashboard takes it from the labels. */
+  /**
+   * Exports a chart's last 60 days as samples with a label {@code day}. A new Prometheus has no
+   * history, so a dashboard reads the past from these labels.
+   */
   public static void addHistory(String product, Chart chart, LocalDate last, Export to) {
     for (var point : Point.of(chart)) {
       if (point.since().isAfter(last.minusDays(HISTORY_DAYS))) {

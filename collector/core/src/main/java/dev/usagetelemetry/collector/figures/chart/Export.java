@@ -8,17 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the figures for programs: samples of metrics, and rows of the tables of {@code query}.
+ * Collects the figures that programs read: the samples of the metrics, and the rows of the tables
+ * of {@code query}.
  */
 public final class Export {
 
-  /** One value of a metric. */
+  /** One value of a Prometheus metric, with its labels. */
   public record Sample(Labels labels, Figure value) {}
 
   private final Map<Metric, List<Sample>> samples = new HashMap<>();
   private final Map<String, List<Row>> rows = new HashMap<>();
 
-  /** Adds a sample, unless its value is hidden. */
+  /** Adds a sample to a metric. A hidden value, which is null, adds nothing. */
   public void add(Metric metric, @Nullable Figure value, Labels labels) {
     if (value != null) {
       samples.computeIfAbsent(metric, none -> new ArrayList<>()).add(new Sample(labels, value));

@@ -7,14 +7,14 @@ import dev.usagetelemetry.collector.suppression.Proportion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that stands for itself.
+ * A single key number at the top of a product's page, such as the active installations.
  *
- * @param id within its product
- * @param number the lower end, if it is a range; null if it is hidden
+ * @param id identifies the headline within its product
+ * @param number the value, or the lower end of a range; null if it is hidden
  * @param atMost the upper end of a range
- * @param fewerThan in place of a hidden number: a count of installations, not a percentage
- * @param unit what follows the number, such as "%"
- * @param words what it is the number of
+ * @param fewerThan if the number is hidden, the count of installations that the group stays below
+ * @param unit the text after the number, such as "%"
+ * @param words what the number counts
  */
 public record Headline(
     String id,
@@ -28,11 +28,14 @@ public record Headline(
     this(id, number, null, null, unit, words);
   }
 
-  /** A percentage, a range of them, or "fewer than 20". */
+  /**
+   * Returns a headline for a share, which reads as a percentage, a range of percentages, or "fewer
+   * than 20".
+   */
   public static Headline of(
-      String id, Proportion share, ActiveInstallations.Among among, String predicate) {
+      String id, Proportion share, ActiveInstallations.CountingUnit among, String predicate) {
     var unit = share.percent() == null ? "installations " : "of the nodes ";
-    var words = among == ActiveInstallations.Among.NODES ? unit + predicate : predicate;
+    var words = among == ActiveInstallations.CountingUnit.NODES ? unit + predicate : predicate;
     return new Headline(
         id,
         share.percent(),
@@ -42,7 +45,10 @@ public record Headline(
         words);
   }
 
-  /** What people read right after the number, or in its place. */
+  /**
+   * Returns the text that follows the number, such as "%" or " to 38%". If the number is hidden,
+   * returns the text that replaces it.
+   */
   public String suffix() {
     if (number == null) {
       return "fewer than " + fewerThan;

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.collector.figures.chart;
 
 /**
- * A gauge for Prometheus.
+ * The name and help text of a Prometheus gauge.
  *
- * @param name without the prefix that all have
+ * @param name the name without the prefix that all metrics share
  */
 public record Metric(String name, String help) {}

@@ -9,19 +9,22 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A number in a chart over time.
+ * One data point of a chart over time.
  *
- * @param since the day, or the first one of the week or month
+ * @param since the day, or the first day of the week or month
  * @param series the name of the line, such as a version
  */
 public record Point(LocalDate since, String series, Figure figure) {
 
   private static final Set<Kind> LINES = Set.of(Kind.LINE, Kind.STACK);
 
-  /** A day, or a month. */
+  /** Matches a day such as 2026-11-27, or a month such as 2026-11. */
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d(-\\d\\d)?");
 
-  /** All of a chart, in its order; none if it is not over time. Hidden numbers are missing. */
+  /**
+   * Returns all points of a chart over time, in the chart's order and without hidden numbers. Any
+   * other chart has no points.
+   */
   public static List<Point> of(Chart chart) {
     var points = new ArrayList<Point>();
     for (var row : chart.rows()) {
@@ -39,7 +42,7 @@ public record Point(LocalDate since, String series, Figure figure) {
     return points;
   }
 
-  /** A month such as {@code 2026-11} stands for its first day. */
+  /** Parses a day, or a month such as {@code 2026-11}, for which it returns the first day. */
   private static LocalDate date(String label) {
     return LocalDate.parse(label.length() == "2026-11".length() ? label + "-01" : label);
   }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A row of a table: its name, then figures and texts. It takes no bare number. */
+/**
+ * An immutable row of a table: its name, followed by figures and texts. It accepts no plain
+ * numbers, so every number has passed the threshold for small groups.
+ */
 public final class Row {
 
   private final List<@Nullable Object> cells;
@@ -25,22 +28,20 @@ public final class Row {
     return new Row(List.of()).append(name);
   }
 
-  /** A row that is named by a number of days. */
+  /** Starts a row whose first cell is a number of days, such as the days since a release. */
   public static Row ofDays(Duration duration) {
     return new Row(List.of()).append(Math.toIntExact(duration.toDays()));
   }
 
-  /** This row and one more figure, which is null if it is hidden or unknown. */
+  /** Returns this row with a figure appended. Null stands for a hidden or unknown number. */
   public Row with(@Nullable Figure figure) {
     return append(figure);
   }
 
-  /** This row and one more text, such as a version. */
   public Row withText(@Nullable String text) {
     return append(text);
   }
 
-  /** This row and one more date. */
   public Row withDate(@Nullable LocalDate date) {
     return append(date == null ? null : date.toString());
   }
@@ -51,7 +52,7 @@ public final class Row {
     return new Row(renamed);
   }
 
-  /** A bar with another percentage. */
+  /** Returns a copy of a bar's row in which the percentage, its third cell, is replaced. */
   Row withPercent(Figure percent) {
     var changed = new ArrayList<@Nullable Object>(cells);
     changed.set(2, percent);
@@ -68,7 +69,10 @@ public final class Row {
     return String.valueOf(cells.get(0));
   }
 
-  /** The figure in a column; null if it is hidden, or if the column has texts. The name is in 0. */
+  /**
+   * Returns the figure in a column, where column 0 is the row's name. Returns null if the figure is
+   * hidden or the cell is a text.
+   */
   public @Nullable Figure figure(int column) {
     return cells.get(column) instanceof Figure figure ? figure : null;
   }
@@ -77,7 +81,10 @@ public final class Row {
     return cells.stream().anyMatch(Figure.class::isInstance);
   }
 
-  /** For the outputs: the name and all that follows it, each a number, a text or null. */
+  /**
+   * Returns the name and all other cells as plain values for an output. Each is a number, a text or
+   * null.
+   */
   @JsonValue
   public List<@Nullable Object> values() {
     var values = new ArrayList<@Nullable Object>();
@@ -85,12 +92,15 @@ public final class Row {
     return values;
   }
 
-  /** The cells as people read them; a hidden one is empty. */
+  /** Returns the cells formatted for display. A hidden cell is an empty string. */
   public List<String> texts() {
     return cells.stream().map(cell -> Objects.toString(cell, "")).toList();
   }
 
-  /** A row for each day, so that a chart has a gap where a figure is missing. */
+  /**
+   * Returns one row for each day, including days without a figure, so that the chart shows a gap
+   * there.
+   */
   public static List<Row> daily(
       List<LocalDate> days,
       List<String> series,

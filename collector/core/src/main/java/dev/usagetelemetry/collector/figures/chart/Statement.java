@@ -5,12 +5,15 @@ import dev.usagetelemetry.collector.suppression.Survey;
 import java.util.Optional;
 
 /**
- * A share of the active installations that the first screen of the page states.
+ * A sentence on the page's first screen about a share of the active installations, such as those
+ * with a known vulnerability.
  *
- * @param survey of the risk that the statement is about
- * @param among what is counted: "installations" or "nodes"
- * @param predicate what is true of them, without a verb, so that it fits one and many
- * @param uncounted those outside the total that alone had a version with this risk
+ * @param survey the counts of yes, no and unknown for the risk
+ * @param among the unit that is counted: "installations" or "nodes"
+ * @param predicate the phrase that describes them. It has no verb, so it fits both singular and
+ *     plural
+ * @param uncounted the short-lived installations outside the total that ran a risky version which
+ *     no active installation runs
  */
 public record Statement(
     Kind kind, Survey survey, String among, String predicate, Optional<Uncounted> uncounted) {
@@ -19,7 +22,10 @@ public record Statement(
     this(kind, survey, among, predicate, Optional.empty());
   }
 
-  /** Returns the group of the survey of which the predicate is true. */
+  /**
+   * Returns the share that this statement describes, which is the survey's yes, no or unknown,
+   * depending on the kind.
+   */
   public Proportion share() {
     return switch (kind) {
       case EXPOSED, UNSUPPORTED, LOSING_SUPPORT -> survey.yes();
@@ -28,7 +34,7 @@ public record Statement(
     };
   }
 
-  /** What it is about, the most urgent first. */
+  /** The subjects of statements, the most urgent first. */
   public enum Kind {
     EXPOSED,
     UNSUPPORTED,

@@ -2,13 +2,17 @@ package dev.usagetelemetry.collector.figures.chart;
 
 import java.util.List;
 
-/** A table that queries can read, as {@code query --tables} describes it. */
+/**
+ * The definition of a table that the command {@code query} can read, as {@code query --tables}
+ * prints it.
+ */
 public record Table(String name, String about, List<Column> columns) {
 
   /**
-   * A column.
+   * A column of the table.
    *
-   * @param type of DuckDB
+   * @param type its SQL type in DuckDB
+   * @param about the description that {@code query --tables} prints
    */
   public record Column(String name, String type, String about) {}
 
@@ -17,7 +21,7 @@ public record Table(String name, String about, List<Column> columns) {
   public static final Column PERCENT_AT_MOST =
       new Column("percent_at_most", "DOUBLE", "if percent is the lower end of a range");
 
-  /** The statement that creates it. */
+  /** Returns the SQL statement that creates this table. */
   public String create() {
     var types = columns.stream().map(column -> column.name() + " " + column.type()).toList();
     return "CREATE TABLE %s (%s)".formatted(name, String.join(", ", types));

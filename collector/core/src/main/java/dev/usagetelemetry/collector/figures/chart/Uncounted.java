@@ -5,15 +5,15 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.Optional;
 
 /**
- * Short-lived installations of the week that had a risk, but are in no total: a week counts only as
- * many short-lived installations as its busiest day had.
+ * Describes short-lived installations that had a risk but are in no total. A week's total includes
+ * only as many short-lived installations as its busiest day had.
  *
- * @param number as people read it: "3", "about 40" or "fewer than 20"
- * @param noun what follows the number
+ * @param number their number as text: "3", "about 40" or "fewer than 20"
+ * @param noun the words after the number
  */
 public record Uncounted(String number, String noun) {
 
-  /** Returns an empty value if the group has nobody. */
+  /** Describes a group of such installations, or returns nothing if the group is empty. */
   public static Optional<Uncounted> of(Headcount group, Threshold threshold) {
     var count = threshold.rounded(group);
     var number =

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts words together as people do. */
+/** Formats lists, counts and shares as English phrases for the page. */
 public final class Words {
 
   private Words() {}
 
-  /** {@code a, b or c}. */
+  /** Joins words into an English list, such as "a, b or c". */
   public static String or(List<String> words) {
     var last = words.size() - 1;
     return last < 1
@@ -22,12 +22,12 @@ public final class Words {
         : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
   }
 
-  /** {@code 1 node}, {@code 1,200 nodes}. */
+  /** Formats a number of nodes with its noun, such as "1 node" or "1,200 nodes". */
   public static String nodes(Figure nodes) {
     return nodes + (nodes.isOne() ? " node" : " nodes");
   }
 
-  /** Sentences in a row. An empty one is left out, and each gets its period. */
+  /** Joins sentences into a paragraph. It skips empty sentences, and adds a missing period. */
   public static String sentences(String... sentences) {
     return Stream.of(sentences)
         .map(String::strip)
@@ -36,7 +36,7 @@ public final class Words {
         .collect(Collectors.joining(" "));
   }
 
-  /** "12%", "12 to 38%", or "fewer than 20 installations". */
+  /** Formats a share as "12%", "12 to 38%" or "fewer than 20 installations". */
   public static String share(Proportion share) {
     if (share.percent() == null) {
       return "fewer than " + share.fewerThan() + " installations";
@@ -46,7 +46,10 @@ public final class Words {
         + "%";
   }
 
-  /** Explains why some numbers of a chart are not exact; empty if all are. */
+  /**
+   * Returns the sentence that explains why some numbers of a chart are approximate, or an empty
+   * string if all are exact.
+   */
   public static String precision(Breakdown nodes, Threshold threshold) {
     return nodes.isExact()
         ? ""
@@ -54,7 +57,10 @@ public final class Words {
             .formatted(threshold.fewerThan());
   }
 
-  /** Whom the charts of the active installations count. */
+  /**
+   * Returns the phrase that says which installations a chart counts, such as "of the installations
+   * that reported from ... to ...".
+   */
   public static String active(ActiveInstallations active) {
     return "of the installations that reported " + active.week().words();
   }

@@ -1,4 +1,4 @@
-/** What every question answers with: charts, headlines, tables and metrics. */
+/** The types in which all figures are expressed: charts, headlines, tables and metrics. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.chart;
 

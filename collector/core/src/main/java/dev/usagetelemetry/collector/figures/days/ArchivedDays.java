@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** The packed days of a product, with the {@link Summaries} of earlier queries. */
+/**
+ * Reads a product's days from their Parquet files, and caches the results of queries in {@link
+ * Summaries}.
+ */
 public final class ArchivedDays implements Days, AutoCloseable {
 
   private final PackedMessages packed;
@@ -31,7 +34,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
   private final String schema;
   private final List<LocalDate> gaps;
 
-  /** For at least one file. */
+  /** Creates the reader. The map must contain at least one file. */
   public ArchivedDays(
       Connection connection,
       DataFolder data,
@@ -45,7 +48,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
     this.gaps = gaps.days();
   }
 
-  /** The view of these days, of which those before today are over. */
+  /** Creates the view of these files in which the days before {@code today} count as finished. */
   public Messages until(LocalDate today) throws SQLException {
     return packed.until(today, this);
   }
@@ -78,7 +81,8 @@ public final class ArchivedDays implements Days, AutoCloseable {
       Class<T> type, DaySpan span, String sql, Reader<T> reader) throws SQLException {
     var query = digest(type, sql);
     var byDay = new TreeMap<LocalDate, List<T>>();
-    // In parts, so that the first page of a long history needs no more memory than the later ones.
+    // The days are read 90 at a time, so that filling the cache for a long history needs no more
+    // memory than a usual run.
     for (var part : span.byIds()) {
       var missing = new TreeSet<LocalDate>();
       for (var day : in(part).keySet()) {
@@ -100,7 +104,10 @@ public final class ArchivedDays implements Days, AutoCloseable {
     return byDay.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Another schema may read the same files in another way. */
+  /**
+   * Returns the cache key of a query. It includes the product's schema, because another schema may
+   * give the same files another meaning.
+   */
   private UUID digest(Class<?> type, String sql) {
     var parts = String.join(" ", Arrays.toString(type.getRecordComponents()), schema, sql);
     return UUID.nameUUIDFromBytes(parts.getBytes(StandardCharsets.UTF_8));

@@ -22,27 +22,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The components and libraries of a node, as two columns of a query.
+ * The components and libraries of a node, as they come from two columns of a query. Each column is
+ * a list that is joined into one string.
  *
- * @param keys those of components as a message has them, and the ids of libraries; null if there
- *     are none
- * @param versions in the same order
+ * @param keys the components' keys from the message, and the libraries' ids; null if there are none
+ * @param versions their versions, in the same order
  */
 public record Components(@Nullable String keys, @Nullable String versions) {
 
-  /** A character that no name and no version has. */
+  /**
+   * The separator between list items. It is a control character, which no name or version contains.
+   */
   private static final String BETWEEN = "\u001f";
 
-  /** Only a fake message has more than 30 components. */
+  /**
+   * Joins the keys or values of the map of components into a string. It stops at 30, because only a
+   * fake message has more.
+   */
   private static final String OF_MAP = "nullif(array_to_string(%s(components)[1:30], chr(31)), '')";
 
   private static final String WEB_SERVER = "configuration.webServer";
 
   /**
-   * The two columns, as SQL.
+   * Returns the SQL for this record's two columns.
    *
    * @param lastGap the latest day that cannot be read. A node that has not reported after that day
-   *     gets the part {@link RunningVersion#UNREADABLE}
+   *     gets the placeholder {@link RunningVersion#UNREADABLE}
    */
   public static String columns(Product product, Relation nodes, Optional<LocalDate> lastGap)
       throws SQLException {
@@ -89,9 +94,9 @@ public record Components(@Nullable String keys, @Nullable String versions) {
   }
 
   /**
-   * Returns SQL for whether a policy has withheld the section {@code components}. An agent also
-   * omits that section if it is empty, so there must be a further sign: the message lacks a section
-   * that every agent sends, or it names an embedded web server.
+   * Returns an SQL condition that is true if a policy has evidently withheld the section {@code
+   * components}. An agent also omits that section if it is empty, so there must be a further sign:
+   * the message lacks a section that every agent sends, or it names an embedded web server.
    */
   private static String areWithheld(Product product, Set<String> columns) {
     var signs = new ArrayList<>(List.of("false"));
@@ -116,8 +121,9 @@ public record Components(@Nullable String keys, @Nullable String versions) {
   }
 
   /**
-   * Returns the parts inside a product, in the order of their ids. A library that the node is known
-   * to lack is missing. The libraries of a component have no version, since no message has them.
+   * Returns the components and libraries inside a product, sorted by id. A library that the node is
+   * known to lack is left out. The libraries of a component get an empty version, because no
+   * message reports them.
    */
   public List<RunningVersion> all(String product, Products products) {
 
@@ -140,7 +146,10 @@ public record Components(@Nullable String keys, @Nullable String versions) {
         .toList();
   }
 
-  /** All parts of a node: its product, and then these. */
+  /**
+   * Returns everything that a node runs: the product itself, followed by its components and
+   * libraries.
+   */
   public List<RunningVersion> inside(String product, @Nullable String version, Products products) {
     var own = new RunningVersion(product, requireNonNullElse(version, ""));
     return Stream.concat(Stream.of(own), all(product, products).stream()).toList();

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that reported on each day: all of them, by their version, and by their Java. One query
- * counts all three, since finding each message's installation is most of its cost. They are too
- * exact to be shown.
+ * Counts the nodes that reported on each day: in total, by version, and by Java version. One query
+ * counts all three, because finding each message's installation is most of its cost. The counts are
+ * exact, and must pass the threshold for small groups before they are shown.
  */
 public final class DailyNodes {
 
@@ -30,7 +30,10 @@ public final class DailyNodes {
       GROUP BY GROUPING SETS ((day), (day, version), (day, java))
       """;
 
-  /** The nodes of a day whose messages have the same text; null if they lack the field. */
+  /**
+   * The nodes that reported one value, such as a version, on one day. The value is null if their
+   * messages lack the field.
+   */
   public record Group(LocalDate day, @Nullable String value, Headcount nodes) {}
 
   private record NodesByDay(
@@ -51,7 +54,7 @@ public final class DailyNodes {
             List.of(SQL.formatted(Headcount.MERGED, java, Headcount.PARTIAL)));
   }
 
-  /** A day without a message is missing. */
+  /** Returns the number of all nodes on each day. A day without messages is not in the map. */
   public Map<LocalDate, Headcount> all() {
     return groups(row -> !row.isVersion && !row.isJava).stream()
         .collect(toMap(Group::day, Group::nodes));

@@ -2,15 +2,20 @@ package dev.usagetelemetry.collector.figures.days;
 
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Expressions;
+import dev.usagetelemetry.collector.store.ExpressionChunk;
 import dev.usagetelemetry.collector.store.Relation;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Turns each message into a row for each of some fields, so that a query can group by field. */
+/**
+ * Unpivots messages into one row for each message and field, so that a query can group by field.
+ */
 public final class FieldRows {
 
-  /** The column with the place of a field in the list, from 0. No field has a space. */
+  /**
+   * The column with a field's zero-based index in the list of fields. Its name has a space, so it
+   * cannot clash with a field's column.
+   */
   public static final String PLACE = "\"field place\"";
 
   public static final String VALUE = "\"field value\"";
@@ -30,25 +35,26 @@ public final class FieldRows {
   private FieldRows() {}
 
   /**
-   * The rows, in batches of fields; none without fields.
+   * Returns one row for each message and field, as one relation for each batch of fields.
    *
-   * @param kept the columns that each row has of its message, as SQL
-   * @param fields of one type
+   * @param kept the SQL columns that each row keeps from its message
+   * @param fields fields that all have the same type
    */
   public static List<Relation> of(Relation messages, String kept, List<SchemaField> fields) {
     var columns = fields.stream().map(field -> DuckDb.quoteIdentifier(field.column())).toList();
-    return Expressions.split(columns).stream()
+    return ExpressionChunk.split(columns).stream()
         .map(some -> SQL.formatted(some.places(), PLACE, VALUE, kept, some.list("%s"), messages))
         .map(messages::derive)
         .toList();
   }
 
   /**
-   * A row for each field and each group of messages, in batches of fields. Grouping the messages
-   * first is much faster than grouping the rows of {@link #of}.
+   * Returns one row for each field and each group of messages, as one relation for each batch of
+   * fields. Grouping the messages first is much faster than grouping the rows of {@link #of}.
    *
-   * @param keys what the messages are grouped by, as SQL
-   * @param aggregates for the column of a field, each with its name and a colon before it
+   * @param keys the SQL columns by which the messages are grouped
+   * @param aggregates maps a field's column to its SQL aggregates, each written as {@code name:
+   *     expression}
    */
   public static List<Relation> grouped(
       Relation messages, String keys, UnaryOperator<String> aggregates, List<SchemaField> fields) {
@@ -56,7 +62,7 @@ public final class FieldRows {
         fields.stream()
             .map(field -> "{" + aggregates.apply(DuckDb.quoteIdentifier(field.column())) + "}")
             .toList();
-    return Expressions.split(parts).stream()
+    return ExpressionChunk.split(parts).stream()
         .map(some -> GROUPED.formatted(some.places(), PLACE, keys, some.list("%s"), messages))
         .map(messages::derive)
         .toList();

@@ -10,11 +10,11 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 
-/** The days up to today whose messages are stored, but cannot be read. */
+/** The days, up to today, whose messages are stored but cannot be read. */
 public record Gaps(List<LocalDate> days) {
 
   /**
-   * Finds the gaps of a product.
+   * Finds the unreadable days of a product.
    *
    * @param readable all files of the product that can be read
    */
@@ -27,17 +27,17 @@ public record Gaps(List<LocalDate> days) {
     }
   }
 
-  /** Merges the gaps of several products. */
+  /** Merges the unreadable days of several products. */
   public static Gaps union(Collection<Gaps> all) {
     return new Gaps(all.stream().flatMap(gaps -> gaps.days.stream()).distinct().toList());
   }
 
-  /** Returns whether {@code first} or a later day cannot be read. */
+  /** Returns whether the day {@code first} or any later day cannot be read. */
   public boolean anySince(LocalDate first) {
     return days.stream().anyMatch(day -> !day.isBefore(first));
   }
 
-  /** Returns whether a count from {@code first} until today has seen all messages. */
+  /** Returns whether a count from the day {@code first} until today could read all messages. */
   public Completeness completenessSince(LocalDate first) {
     return Completeness.COMPLETE.unless(anySince(first));
   }

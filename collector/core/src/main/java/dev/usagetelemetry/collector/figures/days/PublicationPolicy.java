@@ -13,10 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for what the figures may show.
+ * The settings that decide what the figures may show.
  *
  * @param threshold hides small groups
- * @param versions the listed releases; null if there is no list
+ * @param versions the list of released versions; null if none was given
  * @param crossed the fields to show by version, size, environment and Java version
  * @param withTests whether short-lived nodes count as installations, and in the sums of uses
  * @param withServices whether service labels are shown
@@ -29,7 +29,7 @@ public record PublicationPolicy(
     boolean withTests,
     boolean withServices) {
 
-  /** Without advisories. */
+  /** Creates a policy without advisories and without service labels. */
   public PublicationPolicy(
       Threshold threshold,
       @Nullable ReleasedVersions versions,
@@ -38,15 +38,15 @@ public record PublicationPolicy(
     this(threshold, versions, Advisories.NONE, crossed, withTests, false);
   }
 
-  /** Without crossed fields and tests. */
+  /** Creates a policy with only a threshold and a list of versions. */
   public PublicationPolicy(Threshold threshold, @Nullable ReleasedVersions versions) {
     this(threshold, versions, List.of(), false);
   }
 
   /**
-   * Reads the lists of versions.
+   * Creates a policy, and reads its lists of released versions.
    *
-   * @param files none for no list
+   * @param files the files of {@code --versions}, which may be empty
    */
   public static PublicationPolicy of(
       Threshold threshold,
@@ -62,12 +62,11 @@ public record PublicationPolicy(
         withTests);
   }
 
-  /** The same with these advisories. */
   public PublicationPolicy with(Advisories known) {
     return new PublicationPolicy(threshold, versions, known, crossed, withTests, withServices);
   }
 
-  /** The same with these versions and advisories. */
+  /** Returns a copy that uses the catalog's list of versions and its advisories. */
   public PublicationPolicy with(Catalog known) {
     return new PublicationPolicy(
         threshold, known.versions(), known.advisories(), crossed, withTests, withServices);
@@ -78,8 +77,9 @@ public record PublicationPolicy(
   }
 
   /**
-   * The name of a version. Anybody can post one, so a page for others shows only text from the
-   * list: the version, or else its line, or else "other". The owner of the fleet sees each version.
+   * Returns the name under which a version is shown. Anybody can post any text as a version, so
+   * with a list of versions, a public page shows only the listed version, else its release line,
+   * else "other". With {@code --min-group 1}, every version is shown.
    */
   public String shownVersion(String product, String version) {
     var plain = ReleasedVersions.plain(version);
@@ -95,31 +95,40 @@ public record PublicationPolicy(
   }
 
   /**
-   * Whether a component may be named. Anybody can post a key, so a page for others names only those
-   * that a built-in profile, a schema, a list of versions or an advisory knows.
+   * Returns whether a component's name may be shown. Anybody can post any key, so a public page
+   * names only components that a built-in profile, a schema, a list of versions or an advisory
+   * knows.
    */
   public boolean isNamed(String componentKey, Products products) {
     var id = Products.idOfComponent(componentKey);
-    return !Products.isCopy(componentKey)
+    return !Products.isAdditionalVersion(componentKey)
         && (threshold.hidesNothing()
             || products.knows(id)
             || !listed(id).isEmpty()
             || advisories.of(id).isPresent());
   }
 
-  /** Whether a list has this very version. */
+  /**
+   * Returns whether the list of versions has exactly this version, and not only its release line.
+   */
   public boolean isListed(String product, String version) {
     return versions != null && versions.contain(product, version);
   }
 
-  /** Whether a version may have its own series over time. A list of exact versions picks them. */
+  /**
+   * Returns whether a version may have its own line in charts over time. If the product's list has
+   * exact versions, only those may.
+   */
   public boolean isFollowed(String product, String version) {
     return versions == null
         || !versions.hasOnlyVersionsOf(product)
         || versions.contain(product, version);
   }
 
-  /** What the lists know about a version or its line, under the name that is given. */
+  /**
+   * Returns what the lists of versions say about a version or its release line, such as its dates.
+   * The result carries the given version as its name.
+   */
   public Release release(String product, String version) {
     return catalog().release(product, version);
   }
@@ -128,7 +137,7 @@ public record PublicationPolicy(
     return new Catalog(versions, advisories);
   }
 
-  /** The listed versions of a product, the newest first. */
+  /** Returns the listed versions of a product, the newest first. */
   public List<Release> listed(String product) {
     return versions == null ? List.of() : versions.of(product);
   }

@@ -4,8 +4,8 @@ import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
 
 /**
- * Uses a day of one node, as SQL. A count covers a day, or the first hour after a start, or both.
- * So counts cannot be added, but their rates can.
+ * Builds SQL for a node's uses per day. A count may cover a day, the first hour after a start, or
+ * both, so counts cannot be added up, but their rates can.
  */
 public final class UseRate {
 
@@ -13,12 +13,18 @@ public final class UseRate {
 
   private UseRate() {}
 
-  /** NULL if the message has no count, or covers no time. */
+  /**
+   * Returns an SQL expression that scales a count to 24 hours. It is NULL if the message has no
+   * count or covers no time.
+   */
   public static String of(String count) {
     return "(%s::DOUBLE * 86400 / nullif(%s, 0))".formatted(count, SPAN);
   }
 
-  /** Rounded up, so that only a node without any use has 0. */
+  /**
+   * Returns an SQL expression for the uses per day as a whole number. It rounds up, so that only a
+   * node without any use gets 0.
+   */
   public static String whole(String count) {
     return "(CASE WHEN %1$s >= 9e18 THEN 9e18 ELSE ceil(%1$s) END)::BIGINT".formatted(of(count));
   }

@@ -1,4 +1,6 @@
-/** What every question reads: the stored days of a product, and the rules for showing them. */
+/**
+ * The inputs of all figures: the stored days of a product, and the settings for what may be shown.
+ */
 @NullMarked
 package dev.usagetelemetry.collector.figures.days;
 

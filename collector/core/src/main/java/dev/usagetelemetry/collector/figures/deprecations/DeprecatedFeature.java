@@ -13,19 +13,21 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who still uses something deprecated. The counts are rounded, and include short-lived nodes.
+ * The figures of who still uses a deprecated feature. The counts are rounded, and include
+ * short-lived nodes.
  *
  * @param feature its name in the server's log, such as {@code configuration.zooKeeper}
- * @param title the same for people
- * @param token the one token of a field or a tally that is meant; otherwise empty
- * @param removal the version that removes it; empty if that is not decided
+ * @param title its name on the page
+ * @param token the deprecated token of a field or a tally; empty if the whole field is deprecated
+ * @param removal the version that removes the feature; empty if that is not decided
  * @param instead what to use instead; may be empty
- * @param among what is counted: "installations", or "nodes" if messages do not tell which belong
- *     together
- * @param weeks the last seven days first, then up to seven weeks before them
- * @param periods the last 7, 30 and 90 days, or as many of them as are stored
+ * @param among the unit that is counted: "installations", or "nodes" if messages do not reveal
+ *     which nodes belong together
+ * @param weeks the last seven days, followed by up to seven earlier weeks
+ * @param periods the last 7, 30 and 90 days, as far as they are stored
  * @param lastUse null if no stored message shows a use
- * @param uncounted the only users of the last seven days, if none of them is active; for the page
+ * @param uncounted the short-lived users outside the total, if they are the only users of the last
+ *     seven days
  */
 public record DeprecatedFeature(
     String feature,
@@ -39,23 +41,23 @@ public record DeprecatedFeature(
     @Nullable LastUse lastUse,
     @JsonIgnore @Nullable Uncounted uncounted) {
 
-  /** The last seven days, or all if there are fewer. */
+  /** Returns the figures of the last seven days. */
   public Week lately() {
     return weeks.get(0);
   }
 
   /**
-   * The users in some days.
+   * The users of the feature from one day until another, both included.
    *
-   * @param until the last of them
-   * @param reporting those whose messages have the field; null if they are too few, and then so are
-   *     the next three
-   * @param users null if they are too few, or if none was seen but some could not tell; so is
-   *     {@code percent}
-   * @param fewerThan in place of too few {@code users}
-   * @param percentAtMost if {@code percent} is the lower end of a range
-   * @param notReporting those whose messages lack the field; null if they or the others are too few
-   * @param survey the source of these numbers, for the page; null if {@code reporting} is
+   * @param reporting the installations whose messages have the field. If they are too few, this is
+   *     null, and so are the next three components
+   * @param users null if they are too few, or if no use was seen but some installations could not
+   *     report it; {@code percent} is then null too
+   * @param fewerThan the number that {@code users} stays below, if they are too few
+   * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
+   * @param notReporting the installations whose messages lack the field; null if they or the others
+   *     are too few
+   * @param survey the source of these numbers, for the page; null if {@code reporting} is null
    */
   public record Week(
       LocalDate since,
@@ -68,7 +70,7 @@ public record DeprecatedFeature(
       @Nullable Figure notReporting,
       @JsonIgnore @Nullable Survey survey) {}
 
-  /** How far a {@link Window} reaches back. */
+  /** The length in days of a {@link Window} of recent use. */
   public enum Reach {
     WEEK(7),
     MONTH(30),
@@ -86,11 +88,14 @@ public record DeprecatedFeature(
     }
   }
 
-  /** What a number of users is. */
+  /** Says whether a number of users is exact or only a lower bound. */
   public enum Bound {
-    /** All who were seen to use it. */
+    /** The number includes everybody who was seen to use the feature. */
     EXACT,
-    /** The most at a time: no id tells whether the users of two days are the same. */
+    /**
+     * The number is the most users at one time, because no id reveals whether the users of two days
+     * are the same.
+     */
     LOWER;
 
     @JsonValue
@@ -100,11 +105,11 @@ public record DeprecatedFeature(
   }
 
   /**
-   * The users up to the last day.
+   * The users of a feature in the last 7, 30 or 90 days.
    *
-   * @param shortLived those of them that were up for less than a day; null if they are too few
-   * @param timeCounted how many percent of these days the nodes counted uses in; null for a state,
-   *     which each message has
+   * @param shortLived the users that were up for less than a day; null if they are too few
+   * @param timeCounted the percentage of these days during which the nodes counted uses; null for a
+   *     setting, which every message reports
    */
   public record Window(
       Reach days,
@@ -113,6 +118,9 @@ public record DeprecatedFeature(
       @Nullable Figure shortLived,
       @Nullable Figure timeCounted) {}
 
-  /** The day of the last message with a use, or its week if few nodes had one on that day. */
+  /**
+   * When a feature was last used. That is a single day, or a whole week if too few installations
+   * used it on that day.
+   */
   public record LastUse(LocalDate since, LocalDate until) {}
 }

@@ -8,7 +8,7 @@ import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.figures.use.Feature;
 import dev.usagetelemetry.collector.figures.use.FeatureShares;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
-import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
+import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.FeatureUsers;
 import dev.usagetelemetry.collector.population.Messages;
@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Makes the figures of "Can we remove it?". "None" makes somebody remove a feature, so they count
- * every node, and only what was seen.
+ * Computes the figures for the page's section "Can we remove it?". A vendor may remove a feature
+ * that shows no users, so these figures count every node, and use only what was observed, without
+ * estimates.
  */
 public final class DeprecatedFeatures {
 
@@ -34,7 +35,7 @@ public final class DeprecatedFeatures {
   private final List<Deprecation> deprecations;
   private final Messages days;
   private final Threshold threshold;
-  private final Among among;
+  private final CountingUnit among;
   private final FeatureShares shares;
   private final FeatureUsers users;
   private final UseHistory history;
@@ -46,7 +47,7 @@ public final class DeprecatedFeatures {
     this.among = reporters.active().among();
     var features =
         deprecations.stream().map(each -> Feature.of(reporters.product(), each)).toList();
-    var periods = Stream.of(Reach.values()).map(reach -> days.lately(reach.days()));
+    var periods = Stream.of(Reach.values()).map(reach -> days.lastDays(reach.days()));
     this.shares =
         new FeatureShares(
             reporters, features, Stream.concat(weeks(days).stream(), periods).toList());
@@ -54,7 +55,10 @@ public final class DeprecatedFeatures {
     this.history = new UseHistory(reporters, features.stream().map(Feature::isUsed).toList());
   }
 
-  /** The most used first. Reads no message if nothing is deprecated. */
+  /**
+   * Returns the figures of a product's deprecated features, the most used first. If the product has
+   * none, no message is read.
+   */
   public static List<DeprecatedFeature> of(Reporters reporters, Headings headings)
       throws SQLException {
     if (reporters.product().deprecations().isEmpty()) {
@@ -68,14 +72,17 @@ public final class DeprecatedFeatures {
     return features.stream()
         .sorted(
             Comparator.comparing((DeprecatedFeature each) -> each.lately().reporting() == null)
-                .thenComparing(each -> each.lately().users(), TallyCharts.MOST_FIRST)
+                .thenComparing(each -> each.lately().users(), TallyCharts.HIGHEST_FIRST)
                 .thenComparing(each -> each.lastUse() == null))
         .toList();
   }
 
-  /** The earlier ones are whole, since a part of a week has fewer users of a rare feature. */
+  /**
+   * Returns the last seven days and up to seven earlier weeks. Only complete earlier weeks are
+   * included, because a partial week would show fewer users of a rare feature.
+   */
   private static List<DaySpan> weeks(Messages days) {
-    var weeks = new ArrayList<>(List.of(days.lately(Messages.ACTIVE_DAYS)));
+    var weeks = new ArrayList<>(List.of(days.lastDays(Messages.ACTIVE_DAYS)));
     while (weeks.size()
         < Math.min(
             WEEKS, new DaySpan(days.span().from(), days.end()).days() / Messages.ACTIVE_DAYS)) {
@@ -100,7 +107,7 @@ public final class DeprecatedFeatures {
   }
 
   private Window window(int at, Reach reach) {
-    var span = days.lately(reach.days());
+    var span = days.lastDays(reach.days());
     var survey = shares.of(at, span);
     var countsUses = deprecations.get(at).fields().get(0).meaning() == SchemaField.Meaning.USES;
     return new Window(
@@ -120,7 +127,8 @@ public final class DeprecatedFeatures {
     var survey = shares.of(at, span);
     var others = threshold.rounded(shares.silent(at, span));
     if (survey == null) {
-      // Beside a total that a reader knows, the others would tell of the few who report.
+      // If only a few installations report the field, the number of the others is hidden too. A
+      // reader could otherwise subtract it from the total.
       return new Week(
           span.from(),
           span.to(),

@@ -8,7 +8,10 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
-/** The metrics and tables of deprecated features. */
+/**
+ * Converts the figures of deprecated features into Prometheus metrics and into rows for the command
+ * {@code query}.
+ */
 public final class DeprecationExport {
 
   private static final Metric DEPRECATED_USERS =

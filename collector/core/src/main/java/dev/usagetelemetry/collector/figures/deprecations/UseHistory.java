@@ -20,21 +20,30 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What each stored day has seen of the deprecated features, however long ago. */
+/**
+ * Reads the use of deprecated features on every stored day, to find the last use and the share of
+ * time that was counted.
+ */
 final class UseHistory {
 
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
-  /** A report that is due after 24 hours may be made a moment early, and that is no gap. */
+  /**
+   * An SQL expression for the seconds that a message's counts cover. A daily report may come
+   * slightly early, so a span within a minute of 24 hours counts as a whole day.
+   */
   private static final String SECONDS =
       "CASE WHEN \"countedFor\" >= 86340 THEN 86400 ELSE \"countedFor\" END";
 
-  /** Each list has a number of nodes, or of seconds, for each feature. */
+  /**
+   * One day's totals. Each list has one entry for each deprecated feature: the nodes that use it,
+   * the nodes that report it, and the seconds that they have counted.
+   */
   private record DeprecatedOnDay(
       LocalDate day, List<Long> users, List<Long> reporting, List<Long> seconds)
       implements Days.Daily {}
 
-  /** For each feature, a lower bound of the installations with a use. */
+  /** For one day and each deprecated feature, a lower bound of the installations that used it. */
   private record UsingInstallations(LocalDate day, List<Long> users) implements Days.Daily {}
 
   private final Messages days;
@@ -44,9 +53,10 @@ final class UseHistory {
   private final List<DeprecatedOnDay> rows;
 
   /**
-   * Reads the days.
+   * Reads all stored days.
    *
-   * @param features whether a message shows a use, as SQL; NULL if it cannot tell
+   * @param features for each feature, an SQL condition that is true if a message shows a use, and
+   *     NULL if the message lacks the field
    */
   UseHistory(Reporters reporters, List<String> features) throws SQLException {
     this.days = reporters.messages();
@@ -62,7 +72,12 @@ final class UseHistory {
                 "count(%s)", "sum(if((%s) IS NULL, 0, " + SECONDS + "))::BIGINT"));
   }
 
-  /** A query with a list for each aggregate, which has a place for a feature. */
+  /**
+   * Returns a query that groups by day, and has one list column for each aggregate, with an entry
+   * for each feature.
+   *
+   * @param aggregates SQL patterns in which {@code %s} stands for a feature's condition
+   */
   private String byDay(String... aggregates) {
     return Stream.of(aggregates)
         .map(aggregate -> features.stream().map(aggregate::formatted).toList().toString())
@@ -77,7 +92,7 @@ final class UseHistory {
         .get(feature);
   }
 
-  /** Of the feature at a place; null if no message shows a use. */
+  /** Returns when the feature with this index was last used, or null if no message shows a use. */
   @Nullable LastUse lastUse(int feature) throws SQLException {
     var last =
         rows.stream()
@@ -98,8 +113,8 @@ final class UseHistory {
   }
 
   /**
-   * The part of some days in which uses were counted. The uses after a process's last message are
-   * never sent, and a day without enough messages counts as not at all.
+   * Returns the percentage of a span during which the nodes counted uses of a feature. The uses
+   * after a process's last message are never sent, and a day with too few messages counts as 0%.
    */
   @Nullable Figure timeCounted(int feature, DaySpan span) {
     var counted = 0.0;

@@ -1,4 +1,4 @@
-/** Can we remove it? */
+/** Computes who still uses deprecated features, for the page's section "Can we remove it?". */
 @NullMarked
 package dev.usagetelemetry.collector.figures.deprecations;
 

@@ -2,23 +2,25 @@ package dev.usagetelemetry.collector.figures.exposure;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The active installations of which any node runs a version or a component with a known
- * vulnerability. The counts are rounded, and include short-lived ones.
+ * The figures of the active installations in which any node runs a version or a component with a
+ * known vulnerability. The counts are rounded, and include short-lived installations.
  *
- * @param among what is counted: "installations", or "nodes" if messages do not tell which belong
- *     together
- * @param groups all that are affected, the same by their most severe advisory, and the others
- * @param advisories the most severe of those that affect enough to be shown
- * @param checked the names of the parts that were held against advisories, for the page
- * @param unchecked those for which that was not possible in some nodes. Both leave out a part that
- *     too few installations have
+ * @param among the unit that is counted: "installations", or "nodes" if messages do not reveal
+ *     which nodes belong together
+ * @param groups all affected installations, then these by their most severe advisory, then the
+ *     unaffected and the unknown ones
+ * @param advisories the most severe advisories that affect enough installations to be shown
+ * @param checked the names of the products, components and libraries that were checked against
+ *     advisories
+ * @param unchecked the names of those that could not be checked on some nodes. Both lists leave out
+ *     a name that too few installations have
  */
 public record Exposure(
     String among,
@@ -27,24 +29,25 @@ public record Exposure(
     @JsonIgnore List<String> checked,
     @JsonIgnore List<String> unchecked) {
 
-  /** The id of its headline. */
+  /** The id of the headline with the share of vulnerable installations. */
   public static final String HEADLINE = "versions.affected";
 
-  /** Of the advisories. */
-  public static final int MOST_LISTED = 200;
+  /** The largest number of advisories that are listed for a product. */
+  public static final int MAX_LISTED = 200;
 
   /**
-   * Those in one state. Count and percentage are null if they are too few, and in place of no
-   * affected ones if any part was not checked.
+   * The installations that are affected, unaffected or not checked. The count and the percentage
+   * are null if the group is too small, and also instead of "0 affected" if anything could not be
+   * checked.
    *
-   * @param severity of their most severe advisory; null for all in this state
-   * @param percentAtMost if {@code percent} is the lower end of a range
-   * @param fewerThan in place of a hidden count
-   * @param shortLived those of them that were up for less than a day and seen on no other; null if
-   *     they or the whole group are too few
+   * @param severity the severity of their worst advisory; null for all installations in this state
+   * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
+   * @param fewerThan the number that a hidden count stays below
+   * @param shortLived the short-lived installations among them; null if they or the whole group are
+   *     too few
    */
   public record Group(
-      Verdict state,
+      AffectedStatus state,
       @Nullable Severity severity,
       @Nullable Figure count,
       @Nullable Figure percent,
@@ -53,14 +56,14 @@ public record Exposure(
       @Nullable Figure shortLived) {}
 
   /**
-   * Those that one advisory affects.
+   * The installations that one advisory affects.
    *
-   * @param fixed the versions that fix it, with commas; empty if none is known
-   * @param summary any text
-   * @param affects the name of the product or of the component. Semicolons separate several, here
-   *     and in {@code fixed}
-   * @param aliases its other ids, for the page
-   * @param artifacts the packages that it is filed under, for the page
+   * @param fixed the versions that fix it, separated by commas; empty if none is known
+   * @param summary the advisory's own summary, which is untrusted text
+   * @param affects the name of the affected product or component. If there are several, semicolons
+   *     separate them, here and in {@code fixed}
+   * @param aliases the advisory's other ids
+   * @param artifacts the packages that the advisory is filed under
    */
   public record OfAdvisory(
       String id,

@@ -8,7 +8,10 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
-/** The metrics and tables of who is exposed. */
+/**
+ * Converts the figures about known vulnerabilities into Prometheus metrics and into rows for the
+ * command {@code query}.
+ */
 public final class ExposureExport {
 
   private static final Metric EXPOSURE_COUNT =

@@ -5,17 +5,17 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
-import dev.usagetelemetry.collector.advisory.Findings;
+import dev.usagetelemetry.collector.advisory.AdvisoryMatches;
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
-import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
+import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Partition;
@@ -39,15 +39,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the installations that run an affected version or component, each once. */
+/**
+ * Counts the installations that run a version or a component with a known vulnerability. Each
+ * installation counts once.
+ */
 public final class ExposureMaker {
 
   /**
-   * The product, a component or a library.
+   * The product, a component or a library, with the advisories that match its versions.
    *
-   * @param stacks their positions, by its version in them
+   * @param stacks for each of its versions, the indexes of the stacks (combinations of versions)
+   *     that contain it
    */
-  private record Part(String name, Findings findings, Map<String, List<Integer>> stacks) {
+  private record Part(String name, AdvisoryMatches findings, Map<String, List<Integer>> stacks) {
 
     BitSet stacks(Stream<String> versions) {
       var all = new BitSet();
@@ -55,11 +59,15 @@ public final class ExposureMaker {
       return all;
     }
 
-    /** The stacks in which it could be checked, or those in which it could not. */
+    /**
+     * Returns the indexes of the stacks in which this part's version could be checked, or of those
+     * in which it could not.
+     */
     BitSet stacks(boolean isChecked) {
       return stacks(
           stacks.keySet().stream()
-              .filter(version -> isChecked == (findings.verdict(version) != Verdict.UNKNOWN)));
+              .filter(
+                  version -> isChecked == (findings.verdict(version) != AffectedStatus.UNKNOWN)));
     }
   }
 
@@ -72,11 +80,11 @@ public final class ExposureMaker {
   private final Stacks stacks;
   private final Map<String, Part> parts;
   private final Threshold threshold;
-  private final Among among;
+  private final CountingUnit among;
 
   private final Completeness completeness;
 
-  /** The positions of the stacks, by the severity of their worst advisory. */
+  /** The indexes of the affected stacks, by the severity of their worst advisory. */
   private final NavigableMap<Severity, BitSet> bySeverity = new TreeMap<>();
 
   private final Partition states;
@@ -94,7 +102,10 @@ public final class ExposureMaker {
     this.survey = states.survey(completeness);
   }
 
-  /** Empty if no advisories were given at all. */
+  /**
+   * Checks all stacks against the advisories. Returns nothing if the collector was given no
+   * advisories.
+   */
   public static Optional<ExposureMaker> of(Stacks stacks, Reporters reporters, Products products) {
     var advisories = reporters.policy().advisories();
     if (!advisories.areGiven()) {
@@ -114,11 +125,12 @@ public final class ExposureMaker {
         (id, own) ->
             parts.put(
                 id,
-                new Part(products.nameOf(id), new Findings(advisories, id, own.keySet()), own)));
+                new Part(
+                    products.nameOf(id), new AdvisoryMatches(advisories, id, own.keySet()), own)));
     return Optional.of(new ExposureMaker(stacks, parts, reporters));
   }
 
-  private Findings findingsOf(RunningVersion part) {
+  private AdvisoryMatches findingsOf(RunningVersion part) {
     return requireNonNull(parts.get(part.id())).findings;
   }
 
@@ -136,37 +148,43 @@ public final class ExposureMaker {
         .ifPresent(group -> group.set(stack));
   }
 
-  /** The exposure in nodes, for all products together. */
+  /**
+   * Returns the affected, unaffected and unchecked nodes, which the table of all products adds up.
+   */
   public Survey nodes() {
-    return stacks.survey(Among.NODES, this::isAffected);
+    return stacks.survey(CountingUnit.NODES, this::isAffected);
   }
 
   public Exposure exposure() {
     var stacksByState = stacks.byAnswer(this::isAffected);
     var stacksBySeverity = List.copyOf(bySeverity.values());
-    // An unchecked part may have a worse advisory than the known ones of its stack.
+    // A part that could not be checked may have a worse advisory than the known ones, so no
+    // severity may then be shown as zero.
     var hasUncheckedPart = parts.values().stream().anyMatch(part -> !part.stacks(false).isEmpty());
     var severities =
         states.divideYes(
             stacks.worstFirst(among, stacksBySeverity), completeness.unless(hasUncheckedPart));
     var groups = new ArrayList<Group>();
-    groups.add(group(Verdict.AFFECTED, survey.yes(), stacksByState));
+    groups.add(group(AffectedStatus.AFFECTED, survey.yes(), stacksByState));
     var shares = severities.iterator();
     for (var severity : bySeverity.keySet()) {
-      groups.add(group(Verdict.AFFECTED, severity, shares.next(), bySeverity, severity));
+      groups.add(group(AffectedStatus.AFFECTED, severity, shares.next(), bySeverity, severity));
     }
-    groups.add(group(Verdict.UNAFFECTED, survey.no(), stacksByState));
-    groups.add(group(Verdict.UNKNOWN, survey.unknown(), stacksByState));
+    groups.add(group(AffectedStatus.UNAFFECTED, survey.no(), stacksByState));
+    groups.add(group(AffectedStatus.UNKNOWN, survey.unknown(), stacksByState));
 
     var listed =
         hitsById().stream()
             .flatMap(hits -> row(hits, severities).stream())
-            .limit(Exposure.MOST_LISTED)
+            .limit(Exposure.MAX_LISTED)
             .toList();
     return new Exposure(among.word(), List.copyOf(groups), listed, names(true), names(false));
   }
 
-  /** The product comes first. Anybody can post a component, so only known ones are named. */
+  /**
+   * Returns the names of the parts that were checked, or of those that were not, with the product
+   * first. Anybody can post any component name, so a public page lists only known names.
+   */
   private List<String> names(boolean isChecked) {
     return parts.entrySet().stream()
         .sorted(Comparator.comparing(part -> !part.getKey().equals(stacks.product())))
@@ -182,7 +200,10 @@ public final class ExposureMaker {
         .toList();
   }
 
-  /** One vulnerability may be in several parts, as that of a protocol is. The most severe first. */
+  /**
+   * Groups the matches by advisory, the most severe first. One vulnerability can affect several
+   * parts, for example if it is in a protocol.
+   */
   private Collection<List<Hit>> hitsById() {
     return parts.values().stream()
         .flatMap(part -> part.findings.advisories().stream().map(each -> new Hit(part, each)))
@@ -191,12 +212,18 @@ public final class ExposureMaker {
         .values();
   }
 
-  /** Returns who had an affected version that no active installation runs. */
+  /**
+   * Returns the short-lived installations outside the total that ran a vulnerable version which no
+   * active installation runs.
+   */
   public Optional<Uncounted> onlyOutside(Stacks active) {
     return stacks.onlyOutside(active, stack -> isAffected(stack) == Ternary.YES);
   }
 
-  /** None if nobody is affected: that may be only because no version is known. */
+  /**
+   * Returns the headline with the share of vulnerable installations. There is none if nobody is
+   * known to be affected, because the reason may be that no version could be checked.
+   */
   public Optional<Headline> headline(Optional<Uncounted> uncounted) {
     var words =
         "run a version with a known vulnerability"
@@ -220,13 +247,16 @@ public final class ExposureMaker {
   }
 
   private Group group(
-      Verdict state, Proportion share, NavigableMap<Ternary, BitSet> stacksByState) {
+      AffectedStatus state, Proportion share, NavigableMap<Ternary, BitSet> stacksByState) {
     return group(state, null, share, stacksByState, state.isAffected());
   }
 
-  /** Describes the group of {@code key}, which has nobody who is also in a worse group. */
+  /**
+   * Builds the output for one state or severity. An installation that is also in a worse group is
+   * not counted among its short-lived members.
+   */
   private <K> Group group(
-      Verdict state,
+      AffectedStatus state,
       @Nullable Severity severity,
       Proportion share,
       NavigableMap<K, BitSet> worstFirst,
@@ -246,8 +276,9 @@ public final class ExposureMaker {
   }
 
   /**
-   * To list an advisory with a hidden count would tell that somebody runs one of its versions. So
-   * would the name of a component in which it affects only a few.
+   * Returns the row of one advisory, or nothing if it affects too few installations. Even a row
+   * with a hidden count would reveal that somebody runs one of its versions. For the same reason,
+   * the row names only the components in which the advisory affects enough installations.
    */
   private Optional<OfAdvisory> row(List<Hit> hits, List<Proportion> severities) {
     var some = new BitSet();
@@ -259,8 +290,8 @@ public final class ExposureMaker {
         shown.add(hit);
       }
     }
-    // An advisory that makes up the worst severity has that group's figures, however they are
-    // rounded.
+    // If this advisory affects exactly the installations of the worst severity, it gets that
+    // group's numbers, so that rounding cannot make the two differ.
     var worstGroup = bySeverity.values().stream().filter(each -> !each.isEmpty()).findFirst();
     var share =
         worstGroup.filter(some::equals).isPresent()

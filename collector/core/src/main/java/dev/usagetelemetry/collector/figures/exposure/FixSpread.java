@@ -28,16 +28,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How fast the nodes leave the versions that the latest advisories affect. */
+/**
+ * Makes the chart of how fast nodes move away from the versions that the latest advisories affect.
+ */
 public final class FixSpread {
 
-  /** The id of the chart. */
   public static final String CHART = "advisories.spread";
 
-  private static final int MOST_LINES = 5;
+  private static final int MAX_LINES = 5;
 
-  /** Each takes a pass over all days. */
-  private static final int MOST_TRIED = 50;
+  /**
+   * The largest number of advisories that are tried as candidates for a line, because each takes a
+   * pass over all days.
+   */
+  private static final int MAX_CANDIDATES = 50;
 
   private final VersionCounts versions;
   private final Map<LocalDate, List<DailyNodes.Group>> days;
@@ -52,17 +56,17 @@ public final class FixSpread {
   }
 
   /**
-   * Empty if no advisory with a fix has affected enough nodes.
+   * Returns the chart, or nothing if no advisory with a fix has affected enough nodes.
    *
-   * @param advisories the most severe first
+   * @param advisories the product's advisories, the most severe first
    */
   public Optional<Chart> chart(List<Advisory> advisories) {
     var lines = new LinkedHashMap<String, Map<LocalDate, Figure>>();
     for (var advisory : latestWithFixes(advisories)) {
-      if (lines.size() < MOST_LINES) {
+      if (lines.size() < MAX_LINES) {
         var affected = index.affectedBy(advisory);
         var line =
-            Trend.withoutTellingGaps(
+            Trend.withoutRevealingGaps(
                 days.keySet().stream().collect(toMap(day -> day, day -> percent(day, affected))),
                 threshold);
         if (line.values().stream().anyMatch(percent -> !percent.isZero())) {
@@ -93,7 +97,7 @@ public final class FixSpread {
         chosen.add(advisory);
       }
     }
-    return chosen.stream().sorted(Advisory.LATEST_FIRST).limit(MOST_TRIED).toList();
+    return chosen.stream().sorted(Advisory.LATEST_FIRST).limit(MAX_CANDIDATES).toList();
   }
 
   private Optional<Figure> percent(LocalDate day, BitSet affected) {
@@ -105,7 +109,8 @@ public final class FixSpread {
       (affected.get(index.position(text(row))) ? with : without)
           .merge(versions.nameOf(row.value()), row.nodes(), Headcount::plus);
     }
-    // Nobody is known to be affected, but a node without a version may be.
+    // No node is known to be affected, but a node with an unknown version may be, so the day is a
+    // gap rather than 0%.
     return with.isEmpty() && !arePlaced
         ? Optional.empty()
         : Optional.ofNullable(versions.on(day).percent(with, without));

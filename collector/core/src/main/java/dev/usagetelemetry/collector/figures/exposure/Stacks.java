@@ -7,7 +7,7 @@ import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
-import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
+import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.Relation;
@@ -40,13 +40,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the active installations run. A stack is a version of the product with the versions of its
- * components, and an installation has a stack if any of its nodes does. Questions name some stacks
- * by their places in {@link #all}.
+ * Lists the stacks that installations run. A stack is a version of the product together with the
+ * versions of its components and libraries. An installation has a stack if any of its nodes does.
+ * Methods refer to stacks by their indexes in {@link #all}.
  */
 public final class Stacks {
 
-  /** A mix is the set of the stacks of an installation. */
+  /**
+   * Counts the nodes and installations of each stack. It groups the installations by their mix,
+   * which is a hash of the set of all their stacks, so that an installation with several stacks is
+   * not counted twice.
+   */
   private static final String SQL =
       """
       SELECT mix, short_day, version, parts, versions, sum(nodes), sum(weight), sum(max_weight)
@@ -61,17 +65,17 @@ public final class Stacks {
       """;
 
   /**
-   * One stack.
+   * One combination of versions that nodes run.
    *
-   * @param version of the product; null if a message has none
-   * @param parts the product, and then its components and libraries
+   * @param version the product's version; null if the messages have none
+   * @param parts the product, followed by its components and libraries
    */
   public record Stack(@Nullable String version, List<RunningVersion> parts) {}
 
   /**
-   * The installations with one mix.
+   * Identifies the installations that run the same set of stacks.
    *
-   * @param shortLivedOn null for lasting ones
+   * @param shortLivedOn the day of short-lived installations; null for lasting ones
    */
   private record Mix(String id, @Nullable LocalDate shortLivedOn) {}
 
@@ -86,10 +90,16 @@ public final class Stacks {
   private final List<Stack> all = new ArrayList<>();
   private final Map<Mix, List<Member>> mixes = new LinkedHashMap<>();
 
-  /** The stacks in each bar of the chart of versions, and what the bar shows in each unit. */
-  private final Map<BitSet, Map<Among, Figure>> bars = new HashMap<>();
+  /**
+   * For each bar of the chart of versions, the indexes of its stacks, and the numbers of nodes and
+   * installations that it shows.
+   */
+  private final Map<BitSet, Map<CountingUnit, Figure>> bars = new HashMap<>();
 
-  /** Reads the stacks of the active nodes, or of the short-lived nodes that are not counted. */
+  /**
+   * Reads the stacks of the given nodes, which are either the active nodes or the short-lived nodes
+   * outside the total.
+   */
   public Stacks(Reporters reporters, Products products, Relation nodes) throws SQLException {
     this.product = reporters.product().id();
     this.threshold = reporters.threshold();
@@ -111,14 +121,15 @@ public final class Stacks {
   }
 
   /**
-   * Notes a bar of the chart of versions. A group that consists of whole bars needs no rounding.
+   * Records a published bar of the chart of versions. A group that consists of whole bars needs no
+   * rounding, because a reader can add them up anyway.
    */
   public void addBar(Predicate<Stack> isInBar, Figure nodes, @Nullable Figure installations) {
     bars.put(
         where(isInBar),
         installations == null
-            ? Map.of(Among.NODES, nodes)
-            : Map.of(Among.NODES, nodes, Among.INSTALLATIONS, installations));
+            ? Map.of(CountingUnit.NODES, nodes)
+            : Map.of(CountingUnit.NODES, nodes, CountingUnit.INSTALLATIONS, installations));
   }
 
   String product() {
@@ -129,23 +140,26 @@ public final class Stacks {
     return all;
   }
 
-  /** The places of some stacks. */
+  /** Returns the indexes of the stacks that meet a condition. */
   public BitSet where(Predicate<Stack> condition) {
     var some = new BitSet();
     IntStream.range(0, all.size()).filter(at -> condition.test(all.get(at))).forEach(some::set);
     return some;
   }
 
-  /** Asks a question of each stack. An installation gives the worst answer of its stacks. */
-  public Survey survey(Among among, Function<Stack, Ternary> question) {
+  /**
+   * Evaluates a question, such as "is it vulnerable?", for each stack, and counts the answers. An
+   * installation gets the worst answer of its stacks.
+   */
+  public Survey survey(CountingUnit among, Function<Stack, Ternary> question) {
     return partition(among, question).survey(completeness);
   }
 
-  Partition partition(Among among, Function<Stack, Ternary> question) {
+  Partition partition(CountingUnit among, Function<Stack, Ternary> question) {
     return threshold.partition(worstFirst(among, List.copyOf(byAnswer(question).values())));
   }
 
-  /** Returns the places of the stacks that give each answer, the worst answer first. */
+  /** Returns the indexes of the stacks that give each answer, the worst answer first. */
   NavigableMap<Ternary, BitSet> byAnswer(Function<Stack, Ternary> question) {
     var places = new TreeMap<Ternary, BitSet>();
     Stream.of(Ternary.values()).forEach(answer -> places.put(answer, new BitSet()));
@@ -156,11 +170,12 @@ public final class Stacks {
   }
 
   /**
-   * Groups that have nobody twice. An installation is in the first group of which it has a stack.
+   * Counts the members of several sets of stacks so that nobody is counted twice. An installation
+   * belongs to the first set from which it runs a stack.
    *
-   * @param groups of stacks, none of which is in two
+   * @param groups disjoint sets of stack indexes, the worst first
    */
-  public List<Group> worstFirst(Among among, List<BitSet> groups) {
+  public List<Group> worstFirst(CountingUnit among, List<BitSet> groups) {
     var counted = new ArrayList<Group>();
     var worse = new BitSet();
     var before = Headcount.NONE;
@@ -169,7 +184,7 @@ public final class Stacks {
       var soFar = count(among, worse, any -> true);
       var count = soFar.count() - before.count();
       var members =
-          among == Among.INSTALLATIONS
+          among == CountingUnit.INSTALLATIONS
               ? soFar.minus(before)
               : new Headcount(
                   count,
@@ -181,21 +196,24 @@ public final class Stacks {
     return counted;
   }
 
-  /** Those that have any of some stacks. */
-  public Group group(Among among, BitSet stacks) {
+  /** Counts the nodes or installations that run any of the given stacks. */
+  public Group group(CountingUnit among, BitSet stacks) {
     return new Group(count(among, stacks, any -> true), barsIn(stacks, among));
   }
 
-  /** The short-lived ones that have any of some stacks, and none of some worse ones. */
-  Headcount shortLived(Among among, BitSet stacks, BitSet worse) {
+  /**
+   * Counts the short-lived nodes or installations that run any of {@code stacks}, and none of
+   * {@code worse}.
+   */
+  Headcount shortLived(CountingUnit among, BitSet stacks, BitSet worse) {
     var both = (BitSet) worse.clone();
     both.or(stacks);
     return count(among, both, Objects::nonNull).minus(count(among, worse, Objects::nonNull));
   }
 
   /**
-   * Counts the short-lived installations that had a risk in a stack which no active installation
-   * runs, on the day on which most did. These stacks must be those of the uncounted nodes.
+   * Counts the short-lived installations that ran a risky stack which no active installation runs,
+   * on the day that had most of them. Call it on the stacks of the nodes outside the total.
    */
   public Optional<Uncounted> onlyOutside(Stacks active, Predicate<Stack> hasRisk) {
     var known = Set.copyOf(active.all);
@@ -203,12 +221,12 @@ public final class Stacks {
     return mixes.keySet().stream()
         .flatMap(mix -> Stream.ofNullable(mix.shortLivedOn()))
         .distinct()
-        .map(day -> count(Among.INSTALLATIONS, stacks, day::equals))
+        .map(day -> count(CountingUnit.INSTALLATIONS, stacks, day::equals))
         .max(Comparator.comparingLong(Headcount::count))
         .flatMap(group -> Uncounted.of(group, threshold));
   }
 
-  private List<Figure> barsIn(BitSet stacks, Among among) {
+  private List<Figure> barsIn(BitSet stacks, CountingUnit among) {
     return bars.entrySet().stream()
         .filter(bar -> bar.getKey().stream().allMatch(stacks::get))
         .flatMap(bar -> Stream.ofNullable(bar.getValue().get(among)))
@@ -216,11 +234,12 @@ public final class Stacks {
   }
 
   /**
-   * Counts the nodes or installations with any of some stacks.
+   * Counts the nodes or installations that run any of the given stacks.
    *
-   * @param days accepts the day of a short-lived installation, or null for a lasting one
+   * @param days selects installations by the day on which they were short-lived, which is null for
+   *     a lasting installation
    */
-  private Headcount count(Among among, BitSet stacks, Predicate<@Nullable LocalDate> days) {
+  private Headcount count(CountingUnit among, BitSet stacks, Predicate<@Nullable LocalDate> days) {
     var nodes = 0L;
     var atLeast = 0.0;
     var atMost = 0.0;
@@ -233,7 +252,7 @@ public final class Stacks {
         inMix += member.size().nodes();
       }
       if (with > 0 && days.test(mix.getKey().shortLivedOn())) {
-        // Each member of a mix repeats the mix's installations.
+        // Every stack of a mix has the same number of installations, so the first one is enough.
         var size = mix.getValue().get(0).size();
         nodes += with;
         atLeast += size.atLeast();
@@ -241,8 +260,9 @@ public final class Stacks {
         shares += with == inMix ? size.atLeast() : 0;
       }
     }
-    // One worker of a cluster is not nobody.
-    return among == Among.NODES
+    // A group with any node counts as at least 1, even if that node is a worker, which counts as no
+    // installation.
+    return among == CountingUnit.NODES
         ? new Headcount(nodes, atLeast, shares)
         : new Headcount(Math.max(Long.signum(nodes), Math.round(atMost)), atLeast, atLeast);
   }

@@ -9,7 +9,7 @@ import dev.usagetelemetry.collector.figures.chart.Words;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.Stacks.Stack;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
-import dev.usagetelemetry.collector.population.ActiveInstallations.Among;
+import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
@@ -18,18 +18,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** How many active installations run a version, or a component, without support. */
+/**
+ * Makes the headlines about active installations that run a version or a component whose support
+ * has ended.
+ */
 public final class SupportHeadlines {
 
-  /** The id of the headline about the product's own versions. */
+  /** The id of the headline about the product's own version, without its components. */
   public static final String OWN = "versions.unsupported";
 
   public static final String WITH_COMPONENTS = "versions.unsupported_with_components";
 
-  private static final int SOON = 90;
+  private static final int WARNING_DAYS = 90;
 
   private final Stacks stacks;
-  private final Among among;
+  private final CountingUnit among;
   private final LocalDate day;
   private final PublicationPolicy policy;
 
@@ -40,13 +43,16 @@ public final class SupportHeadlines {
     this.policy = reporters.policy();
   }
 
-  /** Empty if no version is known to be without support, now or soon. */
+  /**
+   * Returns the headline about the support of the product's own version. There is none unless some
+   * version is known to be out of support, now or within 90 days.
+   */
   public Optional<Headline> own() {
     var threshold = policy.threshold();
     var now = ownSurvey(day);
     var ended = now.yes().inWholePercent();
     var unknown = now.unknown().inWholePercent();
-    var soon = ownSurvey(day.plusDays(SOON)).yes().inWholePercent();
+    var soon = ownSurvey(day.plusDays(WARNING_DAYS)).yes().inWholePercent();
     if (!soon.isSomebody()) {
       return Optional.empty();
     }
@@ -58,7 +64,7 @@ public final class SupportHeadlines {
               "versions.ending",
               soon,
               among,
-              "run a version whose support ends within %s days%s".formatted(SOON, doubt)));
+              "run a version whose support ends within %s days%s".formatted(WARNING_DAYS, doubt)));
     }
     var young =
         stacks.shortLived(
@@ -72,27 +78,34 @@ public final class SupportHeadlines {
     var later =
         Words.share(soon).equals(Words.share(ended))
             ? ""
-            : ". It will be %s in %s days if nobody updates".formatted(Words.share(soon), SOON);
+            : ". It will be %s in %s days if nobody updates"
+                .formatted(Words.share(soon), WARNING_DAYS);
     return Optional.of(
         Headline.of(OWN, ended, among, "run a version without support" + beside + later + doubt));
   }
 
-  /** The support of all parts together. */
+  /**
+   * Returns the statements for the first screen about ended, ending and unknown support. They cover
+   * the product together with its components and libraries.
+   */
   public List<Statement> statements(Stacks uncounted) {
     var others = uncounted.onlyOutside(stacks, stack -> whole(stack) == Support.ENDED);
     var now = wholeSurvey(among, day);
-    var soon = wholeSurvey(among, day.plusDays(SOON));
+    var soon = wholeSurvey(among, day.plusDays(WARNING_DAYS));
     return List.of(
         new Statement(Kind.UNSUPPORTED, now, among.word(), "out of support", others),
         new Statement(
             Kind.LOSING_SUPPORT,
             soon,
             among.word(),
-            "out of support within %s days".formatted(SOON)),
+            "out of support within %s days".formatted(WARNING_DAYS)),
         new Statement(Kind.SUPPORT_UNKNOWN, now, among.word(), "with an unknown end of support"));
   }
 
-  /** Empty if no component has lost its support before the product around it. */
+  /**
+   * Returns the headline about support that includes components. There is none unless a component
+   * is out of support while the product around it is not.
+   */
   public Optional<Headline> withComponents() {
     if (stacks
         .where(stack -> whole(stack) == Support.ENDED && own(stack, day) != Support.ENDED)
@@ -108,19 +121,20 @@ public final class SupportHeadlines {
   }
 
   /**
-   * The support of all parts in nodes, for all products together; empty if the product's tells it.
+   * Returns the nodes with and without support, including components, for the table of all
+   * products. The result is empty if the product's own version gives the same answers.
    */
   public Optional<Survey> nodes() {
     return stacks.all().stream().allMatch(stack -> whole(stack) == own(stack, day))
         ? Optional.empty()
-        : Optional.of(wholeSurvey(Among.NODES, day));
+        : Optional.of(wholeSurvey(CountingUnit.NODES, day));
   }
 
   private Survey ownSurvey(LocalDate on) {
     return stacks.survey(among, stack -> own(stack, on).hasEnded());
   }
 
-  private Survey wholeSurvey(Among unit, LocalDate on) {
+  private Survey wholeSurvey(CountingUnit unit, LocalDate on) {
     return stacks.survey(unit, stack -> whole(stack, on).hasEnded());
   }
 

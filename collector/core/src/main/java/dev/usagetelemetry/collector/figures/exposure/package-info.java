@@ -1,4 +1,4 @@
-/** Who runs a version with a known vulnerability? */
+/** Computes who runs a version with a known vulnerability or without support. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.exposure;
 

@@ -23,32 +23,43 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Says in words which groups have grown or shrunk most in a month. It compares the last day with an
- * earlier one, and keeps silent about what chance explains.
+ * Writes sentences about the groups that have grown or shrunk most in a month. It compares the last
+ * day with an earlier day, and leaves out changes that chance could explain.
  */
 public final class Changes {
 
-  private static final int MOST = 5;
+  private static final int MAX_SENTENCES = 5;
 
-  /** The first of these with messages is compared. Fleets differ by the day of the week. */
+  /**
+   * How many days ago the day for comparison may be. The first candidate that has messages is used.
+   * Whole weeks come first, because fleets differ by weekday.
+   */
   private static final List<Integer> DAYS_AGO = List.of(28, 35, 30);
 
-  /** In standard deviations. There are hundreds of groups, and chance is wrong about some. */
-  private static final double CHANCE = 4;
+  /**
+   * The number of standard deviations that a change must exceed. It is high because hundreds of
+   * groups are tested, and some always differ by chance.
+   */
+  private static final double MIN_DEVIATIONS = 4;
 
-  private static final double SMALLEST = 0.02;
+  private static final double MIN_CHANGE = 0.02;
 
-  /** In a sample of so many nodes, chance rarely moves a share by half of the smallest change. */
-  private static final int SAMPLE = 50_000;
+  /**
+   * The number of nodes that are sampled in a large fleet. In such a sample, chance rarely moves a
+   * share by half of the smallest change that is reported.
+   */
+  private static final int SAMPLE_SIZE = 50_000;
 
   private static final Comparator<Change> LARGEST = Comparator.comparingDouble(Change::size);
 
   private record Change(String words, double size) {}
 
-  /** In place of a {@link Division#groupNumber}, for the nodes without a value. */
+  /**
+   * The {@link Division#groupNumber} that this class gives to nodes without a value in the field.
+   */
   private static final int NO_VALUE = -1;
 
-  /** The nodes of one day, by the numbers of their groups in one division. */
+  /** The nodes of one day in each group of one field, by the group's number. */
   private record Day(Map<String, Headcount> groups) {
 
     Headcount in(int number) {
@@ -66,14 +77,17 @@ public final class Changes {
 
   private Changes() {}
 
-  /** The sentences, about the largest change first; one at most for each division. */
+  /**
+   * Returns sentences about the largest changes of the last month, the largest first, and at most
+   * one for each field.
+   */
   public static List<String> lately(
       Messages messages, List<Division> divisions, Threshold threshold) throws SQLException {
     var last = messages.span().to();
     for (int ago : DAYS_AGO) {
       var earlier = DaySpan.day(last.minusDays(ago));
       if (!messages.stored(earlier).isEmpty()) {
-        var every = messages.stored(DaySpan.day(last)).count() / SAMPLE;
+        var every = messages.stored(DaySpan.day(last)).count() / SAMPLE_SIZE;
         var before = messages.during(earlier);
         var now = messages.during(DaySpan.day(last));
         return words(
@@ -83,7 +97,10 @@ public final class Changes {
     return List.of();
   }
 
-  /** The divisions that change in a sample of the installations. Most change in no month. */
+  /**
+   * Returns the fields whose shares change in a sample of the installations. Most fields do not
+   * change in a month, so this saves counting them on all nodes.
+   */
   private static List<Division> moving(
       Relation earlier, Relation later, List<Division> divisions, long every) throws SQLException {
     var isSampled = "_installation %% %s = 0".formatted(every);
@@ -94,7 +111,7 @@ public final class Changes {
             at ->
                 !IntStream.rangeClosed(1, divisions.get(at).groups().size())
                     .mapToDouble(group -> now.get(at).share(group) - before.get(at).share(group))
-                    .allMatch(growth -> Math.abs(growth) < SMALLEST / 2))
+                    .allMatch(growth -> Math.abs(growth) < MIN_CHANGE / 2))
         .mapToObj(divisions::get)
         .toList();
   }
@@ -108,7 +125,7 @@ public final class Changes {
         .boxed()
         .flatMap(at -> largest(divisions.get(at), before.get(at), now.get(at), threshold).stream())
         .sorted(LARGEST.reversed())
-        .limit(MOST)
+        .limit(MAX_SENTENCES)
         .map(Change::words)
         .toList();
   }
@@ -132,7 +149,7 @@ public final class Changes {
     var changes = new ArrayList<Change>();
     for (var at = 0; at < division.groups().size(); at++) {
       var group = division.groups().get(at);
-      // "No" says the same as "yes".
+      // A flag's "no" would only repeat the change of its "yes", and a missing value is no setting.
       if (!group.condition().isEmpty()
           && !Set.of(Division.NO, Division.ABSENT, Division.UNKNOWN).contains(group.value())) {
         change(division.title() + " " + group.label(), at + 1, before, now, threshold)
@@ -143,9 +160,10 @@ public final class Changes {
   }
 
   /**
-   * A z-test of two proportions: if both days draw n1 and n2 installations from a population with
-   * the pooled share p, their shares differ with the variance p(1 - p)(1/n1 + 1/n2). The nodes of a
-   * cluster change together, so n counts installations.
+   * Returns a sentence about one group if its change passes a z-test of two proportions. If both
+   * days draw n1 and n2 installations from a population with the pooled share p, their shares
+   * differ with the variance p(1 - p)(1/n1 + 1/n2). The nodes of a cluster change together, so n
+   * counts installations.
    */
   private static Optional<Change> change(
       String name, int number, Day before, Day now, Threshold threshold) {
@@ -155,14 +173,18 @@ public final class Changes {
         (before.share(number) * allBefore + now.share(number) * allNow) / (allBefore + allNow);
     var deviation = Math.sqrt(pooled * (1 - pooled) * (1 / allBefore + 1 / allNow));
     var growth = now.share(number) - before.share(number);
-    // A field that is new, renamed or dropped is no change in use.
+    // A field that was added, renamed or dropped is no change in use, so the change in missing
+    // values is subtracted.
     var size = Math.abs(growth) - Math.abs(now.share(NO_VALUE) - before.share(NO_VALUE));
     var from = share(before, number, threshold);
     var to = share(now, number, threshold);
-    if (!(size >= Math.max(SMALLEST, CHANCE * deviation)) || from.isEmpty() || to.isEmpty()) {
+    if (!(size >= Math.max(MIN_CHANGE, MIN_DEVIATIONS * deviation))
+        || from.isEmpty()
+        || to.isEmpty()) {
       return Optional.empty();
     }
-    // The sentence counts nodes, and a few large clusters can move them the other way.
+    // The test counts installations, but the sentence counts nodes, which a few large clusters can
+    // move in the opposite direction.
     if (requireNonNull(to.get().percent()).compareTo(requireNonNull(from.get().percent())) * growth
         <= 0) {
       return Optional.empty();

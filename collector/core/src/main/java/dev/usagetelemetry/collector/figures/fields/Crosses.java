@@ -19,13 +19,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables of one field by another. Their numbers are multiples of the smallest group that may be
- * shown, and smaller ones are missing. So nobody can subtract them from another chart, or from each
- * other, to find a small group.
+ * Makes cross tables of one field by another, such as a setting by version. The cells are rounded
+ * down to a multiple of the smallest publishable group, and smaller cells are empty. So nobody can
+ * find a small group by subtracting them from another chart, or from each other.
  */
 public final class Crosses {
 
-  /** What each field is crossed with, as people call it. */
+  /**
+   * The fields by which each field of {@code --cross} is divided, with their names for a table's
+   * title.
+   */
   private static final Map<String, String> BY =
       Map.of(
           "version",
@@ -46,9 +49,9 @@ public final class Crosses {
   private record Cell(int group, int other, Headcount members) {}
 
   /**
-   * Crosses divisions.
+   * Prepares the cross tables.
    *
-   * @param divisions that charts show of these nodes
+   * @param divisions the groups of these nodes that the bar charts show
    */
   public Crosses(PublicationPolicy policy, List<Division> divisions, Relation nodes) {
     this.policy = policy;

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The bar charts, which divide the nodes of the active installations by each field. */
+/** Makes the bar charts that divide the nodes of the active installations by each field. */
 public final class DayCharts {
 
   private final DayFields fields;
@@ -31,7 +31,8 @@ public final class DayCharts {
   /**
    * Makes the charts.
    *
-   * @param versions the same nodes by version, which another chart shows
+   * @param versions the same nodes by version. Another class draws that chart, but these charts
+   *     must not reveal a small group together with it
    */
   public DayCharts(
       ActiveInstallations active,
@@ -58,14 +59,14 @@ public final class DayCharts {
     return charts;
   }
 
-  /** Those that a chart shows, the versions first. */
+  /** Returns the groups of all published bar charts, beginning with the versions. */
   public List<Division> divisions() {
     return shown;
   }
 
   /**
-   * Those of them that stay as they are if nothing happens. Uptimes grow, and a day's uses depend
-   * on which jobs are due.
+   * Returns the groups of the fields that stay the same unless somebody changes them. Uptimes, uses
+   * and peaks are left out, because they change by themselves.
    */
   public List<Division> settings() {
     var moving =
@@ -83,7 +84,8 @@ public final class DayCharts {
   }
 
   /**
-   * The installations that have a node in each group of versions; empty if only a range is known.
+   * Returns the number of installations that have a node in each bar of versions. The list is empty
+   * if installations are known only as a range.
    */
   public List<@Nullable Figure> installationsByVersion() {
     return installationsByVersion;
@@ -107,7 +109,10 @@ public final class DayCharts {
         .withLabels(division.groups().stream().map(Division.Group::label).toList());
   }
 
-  /** How to read the values, unless they are as the messages have them. */
+  /**
+   * Returns the sentence that explains a chart of uses or peaks, or an empty string if the values
+   * need no explanation.
+   */
   private String reading(Division division) {
     var field =
         fields.all().stream().filter(each -> each.column().equals(division.id())).findFirst();

@@ -24,15 +24,24 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which fields of a product the page shows, and how each divides the active nodes. */
+/**
+ * Decides which fields of a product the page shows, and how each field divides the active nodes
+ * into bars.
+ */
 public final class DayFields {
 
   private static final Logger LOG = LoggerFactory.getLogger(DayFields.class);
 
-  /** Each chart is compared with each other one, so the cost grows with the square of this. */
-  private static final int MOST_FIELDS = 300;
+  /**
+   * The largest number of fields that get a chart. Each chart is compared with every other, so the
+   * cost grows with the square of this number.
+   */
+  private static final int MAX_FIELDS = 300;
 
-  /** Fields that products share. In a wide schema, they may come after the limit. */
+  /**
+   * The sections that all products share. They get charts even if a large schema lists them after
+   * the limit of fields.
+   */
   private static final Set<String> COMMON =
       Set.of("version", "uptime", "environment", "gossip", "components");
 
@@ -64,12 +73,15 @@ public final class DayFields {
     this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
   }
 
-  /** Those that are stored and within the limit, in the order of the schema. */
+  /** Returns the fields that are stored and within the limit, in the order of the schema. */
   public List<SchemaField> all() {
     return shown;
   }
 
-  /** Those that tell something. */
+  /**
+   * Divides the nodes by each field, and returns the divisions in which at least one real value can
+   * be shown.
+   */
   List<Division> divisions() throws SQLException {
     var plans = new ArrayList<Divisions.Plan>();
     if (present.containsAll(SURROUNDINGS)) {
@@ -80,19 +92,19 @@ public final class DayFields {
   }
 
   /**
-   * The first fields of the schema, the common ones, and those that the vendor has named. A tally
-   * counts as one.
+   * Returns the schema's first 300 fields, the fields that all products share, and those named in
+   * {@code --cross}. A tally counts as one field.
    */
   private List<SchemaField> fields() {
     var all = product.fields().stream().map(DayFields::key).distinct().toList();
-    if (all.size() > MOST_FIELDS) {
+    if (all.size() > MAX_FIELDS) {
       LOG.warn(
           "{} has {} fields. The page shows the first {}, the common ones, and those that --cross names.",
           product.id(),
           all.size(),
-          MOST_FIELDS);
+          MAX_FIELDS);
     }
-    var first = all.stream().limit(MOST_FIELDS).collect(Collectors.toSet());
+    var first = all.stream().limit(MAX_FIELDS).collect(Collectors.toSet());
     return product.fields().stream()
         .filter(
             field ->
@@ -107,11 +119,12 @@ public final class DayFields {
   }
 
   /**
-   * The first tokens also divide the nodes, for programs. They come last, since of two charts that
-   * reveal a small group together, the later one is withdrawn.
+   * Returns the fields by which the nodes are divided. These include the first tokens of tallies,
+   * for programs that read the figures. Tokens come last, because if two charts reveal a small
+   * group together, the later one is rounded or left out.
    */
   private List<SchemaField> divided() {
-    var first = product.fields().stream().limit(MOST_FIELDS).collect(Collectors.toSet());
+    var first = product.fields().stream().limit(MAX_FIELDS).collect(Collectors.toSet());
     return shown.stream()
         .filter(
             field -> !field.isToken() || first.contains(field) || policy.isCrossed(field.column()))
@@ -119,7 +132,10 @@ public final class DayFields {
         .toList();
   }
 
-  /** The number that a field is shown by, if it has one. */
+  /**
+   * Returns a plan that divides the nodes into numeric ranges, if the field is a number, a
+   * duration, or a map whose size can be counted.
+   */
   private Optional<Divisions.Plan> size(SchemaField field) {
     var column = DuckDb.quoteIdentifier(field.column());
     if (field.kind() == SchemaField.Kind.SIZE && !isVersion(field)) {
@@ -134,13 +150,19 @@ public final class DayFields {
     return Optional.empty();
   }
 
-  /** A version is a name, although Java's is a number. */
+  /**
+   * Returns whether a field is a version. A version is treated as a name rather than a quantity,
+   * even if it is a number, as Java's is.
+   */
   private static boolean isVersion(SchemaField field) {
     return (field.column().endsWith("Version") && !field.isListed())
         || field.column().equals(RELEASE);
   }
 
-  /** Divides by a field that has no size. */
+  /**
+   * Returns a plan that divides the nodes by the values of a field that is no quantity, such as a
+   * flag or a version.
+   */
   private Optional<Divisions.Plan> byName(SchemaField field) {
     return switch (field.kind()) {
       case ID, VERSION_TALLY, TIME_SPAN -> Optional.empty();
@@ -161,7 +183,8 @@ public final class DayFields {
   private Optional<Divisions.Plan> words(SchemaField field) {
     return switch (field.column()) {
       case "version", "environment.isContainer", "environment.isKubernetes" -> Optional.empty();
-      // A tag identifies a version, even one that the list of versions hides.
+      // A build tag identifies a version, so it would reveal versions that the list of versions
+      // hides.
       case "tag" ->
           policy.versions() == null
               ? Optional.of(divisions.words(field, UnaryOperator.identity()))

@@ -9,7 +9,10 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
-/** The metrics and tables of sums and of crossed fields. */
+/**
+ * Converts sums and cross tables into Prometheus metrics and into rows for the command {@code
+ * query}.
+ */
 public final class FieldExport {
 
   private static final Metric SUMMED =
@@ -62,7 +65,10 @@ public final class FieldExport {
             .with(total.overInstallations()));
   }
 
-  /** Its id names both fields: {@code configuration.insecure by version}. */
+  /**
+   * Exports a cross table. The two fields are taken from its id, such as {@code
+   * configuration.insecure by version}.
+   */
   public static void addCross(String product, Chart cross, Export to) {
     var fields = cross.id().split(" by ", 2);
     for (var row : cross.rows()) {

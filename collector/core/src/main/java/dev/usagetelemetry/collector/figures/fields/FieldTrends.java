@@ -13,7 +13,7 @@ import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Expressions;
+import dev.usagetelemetry.collector.store.ExpressionChunk;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
@@ -32,24 +32,30 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The nodes of each stored day by their Java, and with each flag and token. No guard compares these
- * charts with the others, or a day with the next, so their counts are rounded.
+ * Makes line charts of the nodes on each stored day, by Java version and for each flag and token.
+ * Nothing checks these charts against other charts, or one day against the next, so their counts
+ * are rounded.
  */
 public final class FieldTrends {
 
-  /** Begins the ids of the charts. No field has a colon. */
+  /**
+   * The prefix of these charts' ids. It cannot clash with a field's chart, because no field name
+   * contains a colon.
+   */
   public static final String PREFIX = "trend:";
 
   private static final String JAVA = "environment.javaVersion";
 
-  /** More lines go into a further chart. */
-  private static final int MOST_LINES = 8;
+  /** The largest number of lines in one chart. Further lines go into another chart. */
+  private static final int MAX_LINES = 8;
 
   /**
-   * The lines of one field.
+   * The definition of the lines for one field.
    *
-   * @param conditions by the names of the lines, as SQL
-   * @param hasEachNodeOnce whether a reader could subtract the lines from all nodes
+   * @param what the start of the chart's description
+   * @param conditions for each line's name, the SQL condition that its nodes meet
+   * @param hasEachNodeOnce whether each node is in at most one line, so that a reader could
+   *     subtract the lines from all nodes
    */
   private record Lines(
       String field,
@@ -58,7 +64,10 @@ public final class FieldTrends {
       Map<String, String> conditions,
       boolean hasEachNodeOnce) {}
 
-  /** A day on which no message tells has no row for a condition. */
+  /**
+   * Counts, for each day and condition, the nodes that meet the condition and those that do not. If
+   * no message of a day has the field, that day gets no row.
+   */
   private static final String SQL =
       """
       SELECT day, place, %s, %s FROM (
@@ -78,7 +87,9 @@ public final class FieldTrends {
     this.threshold = threshold;
   }
 
-  /** None after a single day. */
+  /**
+   * Returns the charts over time for a product's fields. There are none if only one day is stored.
+   */
   public static List<Chart> of(Reporters reporters, List<SchemaField> fields, Headings headings)
       throws SQLException {
     var days = reporters.messages();
@@ -97,7 +108,7 @@ public final class FieldTrends {
     var all = lines(fields, headings);
     var conditions = all.stream().flatMap(lines -> lines.conditions().values().stream()).toList();
     var queries =
-        Expressions.split(conditions).stream()
+        ExpressionChunk.split(conditions).stream()
             .map(
                 some ->
                     SQL.formatted(
@@ -187,7 +198,7 @@ public final class FieldTrends {
     add(JAVA, title, "Nodes on each release", merged(nodes));
   }
 
-  /** The nodes of each day by their word, and those without one. */
+  /** Regroups the lines of one field by day, and adds a group for the nodes that are in no line. */
   private static Map<LocalDate, Map<String, Headcount>> byDay(
       Map<String, Map<LocalDate, Trend.Day>> lines) {
     var days = new HashMap<LocalDate, Map<String, Headcount>>();
@@ -207,7 +218,10 @@ public final class FieldTrends {
     return days;
   }
 
-  /** Returns a line for each group, of nodes that are each in one group. */
+  /**
+   * Hides the small groups of each day, and returns a line for each remaining group. Each node must
+   * be in exactly one group.
+   */
   private Map<String, Map<LocalDate, Trend.Day>> merged(
       Map<LocalDate, Map<String, Headcount>> byDay) {
     var lines = new HashMap<String, Map<LocalDate, Trend.Day>>();
@@ -223,7 +237,10 @@ public final class FieldTrends {
     return lines;
   }
 
-  /** The order of the lines reads only what is shown, or it would tell more. */
+  /**
+   * Adds the charts of one field. The lines are sorted by their published numbers, because an order
+   * by the exact numbers would reveal more.
+   */
   private void add(
       String field, String title, String what, Map<String, Map<LocalDate, Trend.Day>> lines) {
     var shown = new HashMap<String, Map<LocalDate, Figure>>();
@@ -248,14 +265,14 @@ public final class FieldTrends {
                 : "The numbers are rounded to %s, and a line stays level through small changes. A day with %s installations is a gap"
                     .formatted(threshold.multiple(), threshold.fewerThan()));
     var dates = days.span().dates();
-    for (var from = 0; from < names.size(); from += MOST_LINES) {
-      var some = names.subList(from, Math.min(names.size(), from + MOST_LINES));
+    for (var from = 0; from < names.size(); from += MAX_LINES) {
+      var some = names.subList(from, Math.min(names.size(), from + MAX_LINES));
       var rows =
           Row.daily(
               dates,
               some,
               (day, name) -> Optional.ofNullable(shown.get(name)).map(line -> line.get(day)));
-      var part = from == 0 ? "" : "." + (from / MOST_LINES + 1);
+      var part = from == 0 ? "" : "." + (from / MAX_LINES + 1);
       charts.add(
           new Chart(
               PREFIX + field + part,

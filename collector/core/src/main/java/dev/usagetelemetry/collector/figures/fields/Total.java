@@ -4,12 +4,13 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sum of a count over the nodes of the active installations.
+ * The sum of a count, such as topics, over the nodes of the active installations.
  *
- * @param version of a tally by version; empty for a plain count
- * @param atMost if coarse messages have rounded their counts down
- * @param overInstallations the sum of each installation's mean: the total of things that every node
- *     of a cluster reports. Null if it is the same, hidden or unknown
+ * @param version the version, if the field is a tally by version; otherwise empty
+ * @param atMost the upper bound of the sum, if agents have rounded their counts down
+ * @param overInstallations the sum of each installation's mean, which is the true total if every
+ *     node of a cluster reports the same things. Null if it equals {@code overNodes}, is hidden, or
+ *     is unknown
  */
 public record Total(
     String field,

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The sums of the counts of the active nodes. */
+/** Computes the sums of the counts that the active nodes report, such as their topics. */
 public final class Totals {
 
   private record Summed(int place, RoundedSum sum, Sum weighted) {}
@@ -33,7 +33,7 @@ public final class Totals {
   public Totals(Reporters reporters, List<SchemaField> fields) throws SQLException {
     this.counted = reporters.counts().nodes();
     var counts = fields.stream().filter(Totals::addsUp).toList();
-    // A client has no share, so it does not contribute to the sum over installations.
+    // A client node has a share of 0, so it adds nothing to the sum that counts each cluster once.
     UnaryOperator<String> partial =
         count ->
             RoundedSum.partial(count, UnaryOperator.identity())
@@ -41,7 +41,8 @@ public final class Totals {
                 + Sum.partial("once", count + " * _max_share");
     var columns = String.join(", ", FieldRows.PLACE, RoundedSum.SQL, Sum.sql("once"));
     var nodes = reporters.active().nodes();
-    // A leader's count is not a mean of its workers' counts.
+    // A mean for each cluster makes sense only among peers, because a leader counts other things
+    // than its workers.
     var hasMeans =
         reporters.messages().arePeers()
             && nodes.where("_share = _max_share AND _share > 0").count()
@@ -57,7 +58,10 @@ public final class Totals {
     }
   }
 
-  /** Times are settings and ages. Coarse messages cap the figures of the machine. */
+  /**
+   * Returns whether a field's sum over nodes makes sense. Durations are settings or ages, and the
+   * machine's figures may be capped for privacy, so neither is summed.
+   */
   public static boolean addsUp(SchemaField field) {
     return field.kind() == SchemaField.Kind.SIZE
         && field.meaning() == Meaning.COUNT
@@ -81,7 +85,10 @@ public final class Totals {
     }
   }
 
-  /** Those of the fields that these charts show, and of some more. */
+  /**
+   * Returns the sums of the fields that the given charts show, and of the further fields named in
+   * {@code more}.
+   */
   public List<Total> of(List<Chart> charts, List<String> more) {
     return Stream.concat(charts.stream().map(Chart::id), more.stream())
         .distinct()
@@ -89,12 +96,15 @@ public final class Totals {
         .toList();
   }
 
-  /** Empty if the field has no total, or if it is hidden. */
+  /** Returns the sum of a field, or nothing if the field is not summed or its sum is hidden. */
   public Optional<Total> of(String field) {
     return Optional.ofNullable(byField.get(field));
   }
 
-  /** A sentence; empty if the field has no total, or if it is hidden. */
+  /**
+   * Returns the sentence that states a field's sum, or an empty string if the field is not summed
+   * or its sum is hidden.
+   */
   String words(String field) {
     var total = byField.get(field);
     if (total == null) {

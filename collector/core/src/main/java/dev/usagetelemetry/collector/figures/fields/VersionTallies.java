@@ -19,12 +19,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The tallies by version of the active nodes, such as clients by their version. */
+/**
+ * Makes the charts of fields that count by version, such as a broker's clients by their version.
+ */
 public final class VersionTallies {
 
-  private static final int MOST_VERSIONS = 12;
+  private static final int MAX_VERSIONS = 12;
 
-  /** A node may list both {@code v1.2} and {@code 1.2}. They stay two rows, as it has sent them. */
+  /**
+   * Makes one row for each version that a node lists with a count above 0. If a node lists both
+   * {@code v1.2} and {@code 1.2}, they stay two rows.
+   */
   private static final String ENTRIES =
       """
       FROM (SELECT *, unnest(map_keys(%1$s)) AS "tally key", unnest(map_values(%1$s)) AS "tally count" FROM %2$s)
@@ -52,12 +57,12 @@ public final class VersionTallies {
     }
   }
 
-  /** One for each tally that has a version to show. */
+  /** Returns one chart for each tally by version in which some version can be shown. */
   public List<Chart> charts() {
     return charts;
   }
 
-  /** The sums in the charts. */
+  /** Returns the sums that the charts show, one for each field and version. */
   public List<Total> totals() {
     return totals;
   }
@@ -84,7 +89,7 @@ public final class VersionTallies {
                 Listed.class,
                 nodes.derive(ENTRIES.formatted(column, nodes)).grouped(partial),
                 "\"tally key\", %s, %s".formatted(Headcount.sql("nodes"), RoundedSum.SQL),
-                "GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT " + MOST_VERSIONS));
+                "GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT " + MAX_VERSIONS));
     found.sort(Comparator.comparing(Listed::version, new VersionOrder().reversed()));
     var rows = new ArrayList<Chart.Share>();
     for (var row : found) {

@@ -1,4 +1,4 @@
-/** How are they set up? Divides the nodes by each field of their messages. */
+/** Computes how servers are set up, by dividing the nodes by each field of their messages. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.fields;
 

@@ -3,14 +3,14 @@ package dev.usagetelemetry.collector.figures.installations;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** What the nodes of a product's figures are. */
+/** Says whether the nodes in a product's figures are servers or server starts. */
 public enum Counted {
-  /** Most messages have an id that outlives a restart. */
+  /** Most messages have an id that survives a restart, so each server counts once. */
   SERVERS,
-  /** Messages cannot tell a server from a start, so one that restarts may count several times. */
+  /** Most messages have no lasting id, so a server that restarts may count several times. */
   STARTS;
 
-  /** Stands beside every sum over starts. */
+  /** The warning that the page shows next to every sum over server starts. */
   public static final String SUM_OF_STARTS =
       "This may be too high: a server without a lasting id is summed once for each of its starts";
 

@@ -18,10 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How many installations there are: by day, week and month. */
+/** Makes the charts of the number of installations by day, by week and by month. */
 public final class InstallationCharts {
 
-  /** What can be said about a span. */
+  /**
+   * The variants of a chart of installations, depending on how exactly they are known. Each has its
+   * description and its columns.
+   */
   private enum Known {
     ALL("An installation is a cluster, or a server alone.", "installations"),
     TESTS(
@@ -41,7 +44,7 @@ public final class InstallationCharts {
 
     private final String words;
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<String> columns;
 
     Known(String words, String... columns) {
@@ -79,9 +82,10 @@ public final class InstallationCharts {
   }
 
   /**
-   * A chart of days, weeks or months.
+   * Returns a chart with one row for each day, week or month.
    *
-   * @param characters of a date that name its span
+   * @param characters how many leading characters of the first date name a row: 10 for a day, and 7
+   *     for a month
    */
   private Chart chart(String id, String title, String first, List<DaySpan> spans, int characters) {
     var known = known(spans);
@@ -102,8 +106,8 @@ public final class InstallationCharts {
   }
 
   /**
-   * Explains how the daily line treats short-lived installations, unless it simply follows the
-   * headline.
+   * Returns the sentence that explains how the daily line treats short-lived installations, or an
+   * empty string if it treats them as the headline does.
    */
   private String shortLived(List<DaySpan> days) {
     if (inLine != counted) {
@@ -140,7 +144,11 @@ public final class InstallationCharts {
     };
   }
 
-  /** A few servers that restart often must not add up to a group that may be shown. */
+  /**
+   * Returns the installations on a span's busiest day, or null if they are too few. That decides
+   * whether an upper bound is shown, because a few servers that restart often could otherwise add
+   * up to a publishable group.
+   */
   private @Nullable Figure busiest(DaySpan span) {
     return threshold.count(
         span.eachDay().stream()
@@ -154,10 +162,10 @@ public final class InstallationCharts {
     if (spans.get(0).days() == 1) {
       return isRange ? Known.OPEN_END : Known.ALL;
     }
-    return installations.areNamed() && !isRange ? Known.TESTS : Known.RANGE;
+    return installations.haveLastingIds() && !isRange ? Known.TESTS : Known.RANGE;
   }
 
-  /** How many nodes reported on each day. */
+  /** Returns the chart of the number of nodes that reported on each day. */
   public Chart nodes(Messages days, Map<LocalDate, Headcount> nodes) {
     var rows =
         Row.daily(

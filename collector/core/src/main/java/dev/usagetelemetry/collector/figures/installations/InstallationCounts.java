@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The installations of a product, counted once for all spans of days that the page shows. */
+/** Counts a product's installations once for all days, weeks and months that the page shows. */
 public final class InstallationCounts {
 
   static final int MONTH = 30;
@@ -41,7 +41,10 @@ public final class InstallationCounts {
     this.counted = counted;
   }
 
-  /** Weeks or months; only whole ones, since the others would look like a dip. */
+  /**
+   * Returns the complete weeks or months of the stored days. A partial one is left out, because it
+   * would look like a drop.
+   */
   private List<DaySpan> whole(UnaryOperator<LocalDate> next) {
     return data.split(next).stream()
         .filter(span -> next.apply(span.from().minusDays(1)).equals(span.from()))
@@ -50,10 +53,11 @@ public final class InstallationCounts {
   }
 
   /**
-   * Returns whom the line of installations counts, which is the same on all its days. A reader
-   * could subtract it from the nodes, so a day on which only a few are short-lived, or only a few
-   * are not, cannot leave the short-lived ones out. If such days are rare, they are gaps.
-   * Otherwise, the whole line includes the short-lived installations.
+   * Returns whether the daily line of installations includes the short-lived ones, which is the
+   * same on all its days. A reader could subtract that line from the nodes, so it cannot exclude
+   * them on a day when only a few installations are short-lived, or only a few are not. If such
+   * days are rare, they become gaps. Otherwise the whole line includes the short-lived
+   * installations.
    */
   Population inLine() {
     var days = data.eachDay();
@@ -62,8 +66,8 @@ public final class InstallationCounts {
   }
 
   /**
-   * Returns whether a reader may know the installations of a span both with and without the
-   * short-lived ones.
+   * Returns whether a span's installations may be published both with and without the short-lived
+   * ones.
    */
   boolean maySetApart(DaySpan span) {
     var all = installations.in(span, Population.EVERYBODY).atLeast();
@@ -71,7 +75,10 @@ public final class InstallationCounts {
         || threshold.maySetApart(installations.in(span, counted).atLeast(), all);
   }
 
-  /** Returns the lower end of a day in a line that counts {@code inLine}, or 0 for a gap. */
+  /**
+   * Returns the lower bound of one day's installations for the daily line, or 0 if that day must be
+   * a gap.
+   */
   long on(DaySpan day, Population inLine) {
     return inLine == Population.EVERYBODY || maySetApart(day)
         ? installations.in(day, inLine).atLeast()
@@ -82,7 +89,7 @@ public final class InstallationCounts {
     return installations;
   }
 
-  /** Who counts as an installation. */
+  /** Returns whether short-lived installations count as installations for this product. */
   public Population counted() {
     return counted;
   }
@@ -100,6 +107,6 @@ public final class InstallationCounts {
   }
 
   public Counted nodes() {
-    return installations.areNamed() ? Counted.SERVERS : Counted.STARTS;
+    return installations.haveLastingIds() ? Counted.SERVERS : Counted.STARTS;
   }
 }

@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How many installations are active, and whether that has changed. */
+/**
+ * Makes the headline with the number of active installations, and the sentence about how it has
+ * changed.
+ */
 public final class InstallationHeadlines {
 
-  /** In standard deviations. */
-  private static final double CHANCE = 4;
+  /** The number of standard deviations that a change must exceed before it is reported. */
+  private static final double MIN_DEVIATIONS = 4;
 
   private final InstallationCounts counts;
   private final Installations installations;
@@ -36,7 +39,10 @@ public final class InstallationHeadlines {
     this.threshold = reporters.threshold();
   }
 
-  /** The installations and the short-lived ones add up to the total of every other figure. */
+  /**
+   * Returns the headline of the installations, and one of the short-lived installations if they are
+   * enough. Together they equal the total of every other figure.
+   */
   public List<Headline> headlines() {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());
     var lasting = installations.lasting(active);
@@ -46,14 +52,14 @@ public final class InstallationHeadlines {
             && threshold.maySetApart(lasting.atMost(), all.atMost());
     var shown = isApart ? lasting : all;
     var hasShortLived = lasting.atMost() < all.atMost();
-    var hasStarts = active.shortLived().atMost() > 0 && !installations.areNamed();
+    var hasStarts = active.shortLived().atMost() > 0 && !installations.haveLastingIds();
     var words =
         (shown.atMost() <= 1 ? "installation " : "installations ")
             + (hasStarts && !all.isRange() && all.atMost() > 1 ? bound(isApart) : "")
             + (active.week().days() == Messages.ACTIVE_DAYS
                 ? "in the 7 days until " + active.week().to()
                 : active.week().words())
-            + (installations.areNamed() ? "" : ", estimated from starts and uptimes")
+            + (installations.haveLastingIds() ? "" : ", estimated from starts and uptimes")
             + (counted == Population.IN_USE && !isApart && hasShortLived
                 ? ", new and short-lived ones included"
                 : "");
@@ -75,20 +81,25 @@ public final class InstallationHeadlines {
               (tests.isOne()
                       ? "more was short-lived, seen on one day only: a new installation, a test, or a server that is replaced daily"
                       : "more were short-lived, seen on one day only: new installations, tests, or servers that are replaced daily")
-                  + (installations.areNamed() ? "" : ", counted by their starts")));
+                  + (installations.haveLastingIds() ? "" : ", counted by their starts")));
     }
     return headlines;
   }
 
   /**
-   * Without ids, a server that restarts several times a day looks like as many short-lived ones. A
-   * number without those may lack that server, and a number with them may have it several times.
+   * Returns the words that mark the number of installations as a lower or an upper bound. Without
+   * ids, a server that restarts several times a day looks like several short-lived servers. A
+   * number that excludes those may miss that server, and a number that includes them may count it
+   * several times.
    */
   private static String bound(boolean areShortLivedApart) {
     return areShortLivedApart ? "or more " : "or fewer at a time ";
   }
 
-  /** Whether there are more or fewer than a month before, in words; nothing if it may be chance. */
+  /**
+   * Returns a sentence about whether there are more or fewer installations than a month ago, or
+   * nothing if chance could explain the difference.
+   */
   public Optional<String> change() {
     if (data.days() < MONTH + Messages.ACTIVE_DAYS
         || installations.in(data.last(1), counted).isRange()) {
@@ -96,11 +107,14 @@ public final class InstallationHeadlines {
     }
     var now = onAnyDay(DaySpan.until(data.to(), Messages.ACTIVE_DAYS));
     var before = onAnyDay(DaySpan.until(data.to().minusDays(MONTH), Messages.ACTIVE_DAYS));
-    // Those that came or left in this month, as far as ids tell. Without any, all may be others.
+    // The size of a chance difference depends on how many installations came or left in this month.
+    // Without ids, all of them may have.
     var inMonth = installations.in(data.last(MONTH), Population.IN_USE).atLeast();
-    var others = installations.areNamed() ? Math.max(1, 2 * inMonth - now - before) : now + before;
+    var others =
+        installations.haveLastingIds() ? Math.max(1, 2 * inMonth - now - before) : now + before;
     var isChance =
-        Math.abs(now - before) < Math.max(CHANCE * Math.sqrt((double) others), before / 50.0);
+        Math.abs(now - before)
+            < Math.max(MIN_DEVIATIONS * Math.sqrt((double) others), before / 50.0);
     var to = threshold.count(now);
     var from = threshold.count(before);
     if (isChance || now == 0 || before == 0 || to == null || from == null) {
@@ -112,8 +126,9 @@ public final class InstallationHeadlines {
   }
 
   /**
-   * Returns the median of the line's days, so that a short outage is no loss of installations; 0 if
-   * a day has no messages, since the days beside it are not whole either.
+   * Returns the median of a week's daily installations, so that a short outage does not look like a
+   * loss. Returns 0 if a day has no messages at all, because the days next to it are then
+   * incomplete too.
    */
   private long onAnyDay(DaySpan week) {
     var inLine = counts.inLine();

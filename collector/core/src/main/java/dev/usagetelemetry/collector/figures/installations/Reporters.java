@@ -13,7 +13,10 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** Who has reported for a product: what each question about it begins with. */
+/**
+ * The inputs that all figures of one product share: its messages, and the nodes and installations
+ * that have reported.
+ */
 public record Reporters(
     Product product,
     Messages messages,
@@ -22,11 +25,12 @@ public record Reporters(
     InstallationCounts counts,
     PublicationPolicy policy) {
 
-  /** Counts the installations. */
+  /** Reads a product's messages, and counts its nodes and installations. */
   public static Reporters of(Product product, Messages messages, PublicationPolicy policy)
       throws SQLException {
     var active = new ActiveInstallations(messages);
-    // Messages cannot tell a test from a server that is replaced daily; only the vendor can.
+    // Only the vendor knows whether short-lived nodes are tests or servers that are replaced daily.
+    // They also count if there is nobody else.
     var withShortLived =
         policy.withTests()
             || messages.span().days() == 1
@@ -41,12 +45,12 @@ public record Reporters(
         policy);
   }
 
-  /** Returns whether all stored messages of a span were read. */
+  /** Returns whether all stored messages of a span could be read. */
   public Completeness completeness(DaySpan days) {
     return Completeness.COMPLETE.unless(messages.lastGap(days).isPresent());
   }
 
-  /** Returns whether all stored messages that can make an installation active were read. */
+  /** Returns whether all stored messages of the last 7 days could be read. */
   public Completeness completeness() {
     return completeness(active.week());
   }
@@ -60,7 +64,7 @@ public record Reporters(
     return policy.threshold();
   }
 
-  /** Whether short-lived nodes count as installations, and in the sums of uses. */
+  /** Returns whether short-lived nodes count as installations, and in the sums of uses. */
   public boolean withShortLived() {
     return counts.counted() == Population.EVERYBODY;
   }

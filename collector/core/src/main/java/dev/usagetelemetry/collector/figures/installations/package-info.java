@@ -1,4 +1,4 @@
-/** How many nodes and installations are there? */
+/** Computes the charts and headlines of how many nodes and installations there are. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.installations;
 

@@ -30,10 +30,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The active nodes of one product, for the {@link Inventory}. Each list has each node once, and
- * tells at least what it is named after.
+ * The active nodes of one product, as the input of the {@link Inventory}. Each of the three lists
+ * contains every node once, grouped at least by the property in its name.
  *
- * @param withComponents the answers that depend on the components too, which no list can tell
+ * @param withComponents the answers that also depend on components, which the lists cannot give
  */
 public record Census(
     Product product,
@@ -48,15 +48,19 @@ public record Census(
   private static final String JAVA = "environment.javaVersion";
   private static final String INSECURE = "configuration.insecure";
 
-  /** Only fake messages differ in more ways. */
-  private static final int MOST_COMBINATIONS = 5_000;
+  /**
+   * The largest number of combinations of versions and settings that are read. Only fake messages
+   * produce more.
+   */
+  private static final int MAX_COMBINATIONS = 5_000;
 
   /**
-   * Nodes that are alike.
+   * A group of nodes with the same version, Java version, security and components.
    *
-   * @param components with its libraries
+   * @param components the components and libraries
    * @param mayBeOutdated whether these nodes may have sent later messages that cannot be read
-   * @param isHidden whether {@code nodes} only stands in for a small group, which no table may list
+   * @param isHidden whether this is a small group, whose {@code nodes} is only a placeholder and
+   *     which no table may list
    */
   record Alike(
       String version,
@@ -74,7 +78,10 @@ public record Census(
       Components components,
       long nodes) {}
 
-  /** Asks a question of some of the nodes. An outdated message cannot vouch for a no. */
+  /**
+   * Evaluates a question for the given groups of nodes. If a group's messages may be outdated, its
+   * "no" becomes unknown.
+   */
   Survey survey(List<Alike> some, Function<Alike, Ternary> question) {
     var parts = new ArrayList<Survey>();
     for (var alike : some) {
@@ -87,10 +94,10 @@ public record Census(
   }
 
   /**
-   * For a page that others read. Its lists have no figure but those of the product's charts, so a
-   * reader who subtracts one from the other learns nothing.
+   * Builds the census for a public page from the product's published charts alone, so that a reader
+   * learns nothing by subtracting one from the other.
    *
-   * @param shown the divisions of the bar charts, the versions first
+   * @param shown the groups of the bar charts, beginning with the versions
    */
   public static Census ofCharts(
       Reporters reporters,
@@ -125,7 +132,8 @@ public record Census(
               value.apply(JAVA),
               flag(value.apply(INSECURE)),
               List.of(),
-              // A chart does not tell which of its nodes have reported after a gap.
+              // A chart does not say which of its nodes have reported after an unreadable day, so
+              // all may be outdated.
               reporters.lastGap().isPresent(),
               nodes == null,
               requireNonNullElse(nodes, reporters.threshold().limit())));
@@ -145,7 +153,10 @@ public record Census(
     };
   }
 
-  /** For the owner of the fleet, from whom nothing is hidden. */
+  /**
+   * Builds the census from the messages themselves. That is allowed only with {@code --min-group
+   * 1}, when nothing is hidden.
+   */
   public static Census ofMessages(
       Reporters reporters,
       LocalDate day,
@@ -158,7 +169,7 @@ public record Census(
 
     var all = new ArrayList<Alike>();
     var rest = nodes.count();
-    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MOST_COMBINATIONS;
+    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MAX_COMBINATIONS;
     for (var row :
         Records.of(Combination.class, nodes, columns(reporters, nodes) + ", count(*)", clauses)) {
       var count = row.nodes();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One product in an organization's overview of all that it runs. */
+/** Makes one product's row in the table that compares all products of an organization. */
 public final class FleetRow {
 
   private static final String COUNTS =
@@ -26,7 +26,7 @@ public final class FleetRow {
   private FleetRow() {}
 
   public static Row of(
-      Census census, Relation nodes, Messages days, Answers answers, Threshold threshold)
+      Census census, Relation nodes, Messages days, RiskCounter answers, Threshold threshold)
       throws SQLException {
 
     var counts = Records.one(Counts.class, nodes, COUNTS);
@@ -51,7 +51,7 @@ public final class FleetRow {
         .withDate(census.day());
   }
 
-  /** Nodes by version, without those that state none. */
+  /** Returns the number of nodes for each version, without the nodes whose version is unknown. */
   private static Map<String, Figure> versions(Census census, Threshold threshold) {
     var versions = new TreeMap<String, Figure>(Comparator.reverseOrder());
     for (var alike : census.byVersion()) {

@@ -12,40 +12,45 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What runs in a whole fleet. If small groups are hidden, it only adds up figures that the charts
- * of the products show, or that are rounded for each product, and all that is hidden is unknown
- * here.
+ * The figures of all products together, for the page's section "All products". If small groups are
+ * hidden, it only adds up figures that are published or rounded for each product, and treats
+ * whatever is hidden as unknown.
  *
- * @param day the last one that is over, or today if there is no other
- * @param unrecognized nodes without a profile. Null if none has reported: they are silent by
- *     default, so that does not mean zero
- * @param versions each node once, and once more for each of its components
- * @param java each node once, the newest release first
+ * @param day the last finished day, or today if there is no other
+ * @param unrecognized the nodes for which the agent has no profile. Null if none has reported,
+ *     which does not mean zero, because such servers are silent by default
+ * @param versions has each node once for its product, and once more for each of its components
+ * @param java has each node once, the newest Java release first
  */
 public record Inventory(
     LocalDate day,
     Figure nodes,
     @Nullable Figure unrecognized,
-    List<Answer> answers,
+    List<RiskCounts> answers,
     List<Item> versions,
     List<Java> java) {
 
-  /** In place of a version or a release of Java that a message lacks. */
+  /** The text that replaces a product version or a Java version that a message lacks. */
   public static final String UNKNOWN = "unknown";
 
-  /** The ids under which a server without a profile reports. */
+  /** The product ids under which a server reports if the agent has no profile for it. */
   public static final Set<String> UNRECOGNIZED = Set.of("jvm", "named-in-the-settings");
 
-  /** What is asked of each node. */
+  /** The risks for which each node is checked. */
   public enum Question {
-    /** By the rule of its product's profile. */
+    /** The node is insecure, as its product's profile defines that. */
     INSECURE,
-    /** The support of its product's version, or of one of its components, has ended. */
+    /** Support has ended for the node's product version, or for one of its components. */
     UNSUPPORTED,
-    /** The same for its components alone; asked only of nodes that have some. */
+    /**
+     * Support has ended for one of the node's components. Only nodes with components are checked.
+     */
     UNSUPPORTED_COMPONENT,
     UNSUPPORTED_JAVA,
-    /** An advisory affects its product or one of its components; asked only if some were given. */
+    /**
+     * An advisory affects the node's product or one of its components. This is checked only if the
+     * collector has advisories.
+     */
     EXPOSED;
 
     @JsonValue
@@ -55,20 +60,21 @@ public record Inventory(
   }
 
   /**
-   * Nodes by their answer. {@code yes} and {@code no} are null in place of zero if any node is
-   * unknown, and all three are if a stored day of the week cannot be read.
+   * The numbers of nodes that have a risk, do not have it, or cannot be checked. {@code yes} and
+   * {@code no} are null instead of zero if any node is unknown, and all three are if a stored day
+   * of the week cannot be read.
    *
-   * @param fewerThan in place of {@code yes}, if there are some, but too few in each product
+   * @param fewerThan replaces {@code yes} if some nodes have the risk, but too few in each product
    */
-  public record Answer(
+  public record RiskCounts(
       Question question,
       @Nullable Figure yes,
       @Nullable Figure no,
       @Nullable Figure unknown,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure fewerThan) {
 
-    static Answer of(Question question, Survey survey) {
-      return new Answer(
+    static RiskCounts of(Question question, Survey survey) {
+      return new RiskCounts(
           question,
           survey.yes().count(),
           survey.negated().yes().count(),
@@ -78,14 +84,15 @@ public record Inventory(
   }
 
   /**
-   * The nodes that run a version on one release of Java.
+   * The nodes that run one version of a product or component on one Java release.
    *
-   * @param product the id of a product or a component
-   * @param inside the id of the product around it, if it is a component there
+   * @param product the id of the product or the component
+   * @param inside for a component, the id of the product that contains it
    * @param java null if small groups are hidden
-   * @param insecure null if none is known to be and some do not tell, for a component, and if small
-   *     groups are hidden
-   * @param securityUnknown the nodes that do not tell; null in the last two cases
+   * @param insecure the insecure nodes. Null for a component, if small groups are hidden, or
+   *     instead of zero if some nodes do not report it
+   * @param securityUnknown the nodes that do not report whether they are insecure; null for a
+   *     component, or if small groups are hidden
    */
   public record Item(
       String product,
@@ -99,7 +106,7 @@ public record Inventory(
       Support support,
       @Nullable LocalDate supportEnds) {}
 
-  /** The nodes of all products on one feature release of Java. */
+  /** The nodes of all products that run on one feature release of Java, such as 17. */
   public record Java(
       String version, Figure nodes, Support support, @Nullable LocalDate supportEnds) {}
 }

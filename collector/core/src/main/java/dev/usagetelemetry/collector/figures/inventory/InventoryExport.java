@@ -10,7 +10,10 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics and tables of all products together. */
+/**
+ * Converts the figures of all products together into Prometheus metrics and into rows for the
+ * command {@code query}.
+ */
 public final class InventoryExport {
 
   private static final Column SUPPORT =

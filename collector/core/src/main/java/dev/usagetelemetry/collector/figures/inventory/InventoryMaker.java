@@ -26,10 +26,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the nodes of all products together. */
+/** Combines the nodes of all products into one {@link Inventory}. */
 public final class InventoryMaker {
 
-  /** Words such as "unknown" come last. */
+  /** Sorts versions from the newest to the oldest. Words such as "unknown" come last. */
   private static final Comparator<String> NEWEST_FIRST = new VersionOrder().reversed();
 
   private static final Comparator<Item> ORDER =
@@ -40,24 +40,25 @@ public final class InventoryMaker {
           .thenComparing(item -> Objects.toString(item.inside(), ""))
           .thenComparing(item -> Objects.toString(item.java(), ""), NEWEST_FIRST);
 
-  /** What the nodes of an {@link Item} have in common. */
+  /** The key by which nodes are grouped into one {@link Item}. */
   private record Place(String product, @Nullable String inside, String version, String java) {}
 
   private final Products products;
   private final PublicationPolicy policy;
-  private final Answers answers;
+  private final RiskCounter answers;
 
   public InventoryMaker(Products products, PublicationPolicy policy) {
     this.products = products;
     this.policy = policy;
-    this.answers = new Answers(policy);
+    this.answers = new RiskCounter(policy);
   }
 
   /**
-   * Leaves out a product without an active installation, and takes in one that has begun today.
+   * Builds the inventory. It leaves out a product that has not reported for 7 days, and includes
+   * one whose first messages came today.
    *
-   * @param gaps of all products
-   * @return null if there is no product
+   * @param gaps the unreadable days of all products
+   * @return null if no product is left
    */
   public @Nullable Inventory make(List<Census> all, LocalDate today, Gaps gaps) {
     var day =
@@ -73,7 +74,7 @@ public final class InventoryMaker {
     if (current.isEmpty()) {
       return null;
     }
-    // Support ends whether or not anybody reports.
+    // Support is judged as of yesterday or today, even if the latest messages are older.
     var present = day.isBefore(today) ? today.minusDays(1) : today;
     var unrecognized =
         nodes(current.stream().filter(census -> UNRECOGNIZED.contains(census.product().id())));
@@ -86,16 +87,16 @@ public final class InventoryMaker {
         java(current, present));
   }
 
-  /** Leaves out the questions that were asked of no node. */
-  private List<Inventory.Answer> answers(
+  /** Returns the counts for each risk, but leaves out a risk for which no node was checked. */
+  private List<Inventory.RiskCounts> answers(
       List<Census> all, LocalDate day, Completeness completeness) {
-    var asked = new ArrayList<Inventory.Answer>();
+    var asked = new ArrayList<Inventory.RiskCounts>();
     for (var question : Question.values()) {
       var survey =
           Survey.sum(
               all.stream().map(census -> answers.to(question, census, day)).toList(), completeness);
       if (!survey.isEmpty()) {
-        asked.add(Inventory.Answer.of(question, survey));
+        asked.add(Inventory.RiskCounts.of(question, survey));
       }
     }
     return asked;

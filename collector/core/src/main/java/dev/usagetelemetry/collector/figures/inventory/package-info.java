@@ -1,4 +1,4 @@
-/** What runs in the whole fleet, over all products? */
+/** Computes what runs in the whole fleet, across all products. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.inventory;
 

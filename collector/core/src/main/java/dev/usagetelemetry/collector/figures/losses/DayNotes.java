@@ -21,16 +21,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The days of a product that lack messages. */
+/** Makes the notes on the page about days whose messages are missing from the figures. */
 public final class DayNotes {
-  /** Fewer refusals for each stored node cannot move a share by half a point. */
+  /**
+   * The ratio of refused messages to stored nodes from which a day gets a note. Fewer refusals
+   * cannot move a share by half a point.
+   */
   private static final double NOTICEABLE = 0.005;
 
-  private static final int MOST_NAMED = 10;
+  private static final int MAX_NAMED_DAYS = 10;
 
   private DayNotes() {}
 
-  /** Names the days that cannot be read. */
+  /** Returns a note that names a product's unreadable days, if it has any. */
   public static Optional<Note> damaged(Product product, Gaps gaps) {
     return note(
         product,
@@ -39,7 +42,7 @@ public final class DayNotes {
         "The figures of %s have a gap: stored messages of %s cannot be read.");
   }
 
-  /** Names the stored days after today, for all products together. */
+  /** Returns a note that names the stored days after today, if any product has such days. */
   public static Optional<Note> future(DataFolder data, LocalDate today) {
     try {
       var words =
@@ -53,9 +56,10 @@ public final class DayNotes {
   }
 
   /**
-   * Names the days on which the collector has refused enough to move a figure.
+   * Returns a note that names the days on which the collector refused enough messages to affect a
+   * figure.
    *
-   * @param until the last day that is shown, or would be if it had messages
+   * @param until the last day that is shown, or that would be shown if it had messages
    */
   public static Optional<Note> refused(
       Product product, Messages days, Map<String, List<Path>> files, LocalDate until)
@@ -92,8 +96,8 @@ public final class DayNotes {
   private static String named(List<LocalDate> days) {
     return days.stream()
         .sorted(Comparator.reverseOrder())
-        .limit(MOST_NAMED)
+        .limit(MAX_NAMED_DAYS)
         .map(LocalDate::toString)
-        .collect(joining(", ", "", days.size() > MOST_NAMED ? " and earlier days" : ""));
+        .collect(joining(", ", "", days.size() > MAX_NAMED_DAYS ? " and earlier days" : ""));
   }
 }

@@ -19,9 +19,16 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** The fields whose figures lack values, or depend on which releases have reported. */
+/**
+ * Makes the notes on the page about fields whose figures lack values, or depend on which releases
+ * have reported.
+ */
 public final class FieldNotes {
-  /** The empty name keeps a row for an era that has lost nothing. */
+  /**
+   * Lists the fields from which values were dropped, for each day and era (a range of releases with
+   * one schema). An empty name is added to each list, so that an era without losses still gets a
+   * row.
+   */
   private static final String SQL =
       """
       SELECT DISTINCT day, %s, unnest(list_append(lost, ''))
@@ -41,7 +48,10 @@ public final class FieldNotes {
     this.history = product.history();
   }
 
-  /** For the days in which the users of a feature are counted. */
+  /**
+   * Returns the notes about a product's fields for the last 90 days, in which the users of features
+   * are counted.
+   */
   public static List<Note> of(Product product, Messages days) throws SQLException {
     var made = new FieldNotes(product);
     made.read(days);
@@ -51,7 +61,7 @@ public final class FieldNotes {
 
   private void read(Messages days) throws SQLException {
     var sql = SQL.formatted(Eras.number(product, "version"), SchemaField.UNKNOWN);
-    var rows = days.dailyStored(LostOnDay.class, days.lately(Messages.RECENT), sql);
+    var rows = days.dailyStored(LostOnDay.class, days.lastDays(Messages.RECENT), sql);
     rows.stream().map(LostOnDay::era).distinct().map(history.eras()::get).forEach(eras::add);
     rows.forEach(
         row ->
@@ -61,7 +71,7 @@ public final class FieldNotes {
 
   private void add(SchemaField field) {
     var day =
-        field.lossMarks().stream()
+        field.dropMarkers().stream()
             .flatMap(mark -> Stream.ofNullable(lastDropped.get(mark)))
             .max(String::compareTo)
             .orElse(null);
@@ -109,7 +119,10 @@ public final class FieldNotes {
     }
   }
 
-  /** Whether a figure counts those who have not reported a token. */
+  /**
+   * Returns whether a figure of this field counts a node that has not reported a token as a
+   * non-user. It then matters whether the node's release knows that token.
+   */
   private boolean dependsOnItsList(SchemaField field) {
     return field.isListed()
         || (!field.words().isEmpty()

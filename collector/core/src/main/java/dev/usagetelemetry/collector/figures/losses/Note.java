@@ -1,34 +1,45 @@
 package dev.usagetelemetry.collector.figures.losses;
 
 /**
- * Why some figures may be off. It has no count, since that may be of a small group.
+ * A sentence that explains why some figures may be wrong. It has no count, because a count could
+ * reveal a small group.
  *
- * @param product its id; empty for all products
- * @param field the field or the tally that it is about; empty for all figures of the product
+ * @param product the product's id; empty if the note is about all products
+ * @param field the field or tally that the note is about; empty if it is about all figures of the
+ *     product
  */
 public record Note(String product, String field, Cause cause, String words) {
-  /** For programs. */
+  /** The reason for a note, for programs that read figures.json. */
   public enum Cause {
     DAMAGED_DAYS,
-    /** Messages are stored under a day after today, and count for nothing. */
+    /** Messages are stored under a day after today, and are ignored. */
     FUTURE_DAYS,
-    /** The advisories or the ends of support have not been downloaded for too long. */
+    /** The downloaded advisories or end-of-support dates are out of date. */
     STALE_DOWNLOAD,
     REFUSED_MESSAGES,
     DROPPED_VALUES,
-    /** It is not known whether some nodes can report a token. */
+    /**
+     * No schema names the release of some nodes, so it is not known whether they can report a
+     * token.
+     */
     UNKNOWN_RELEASE,
-    /** A node may withhold a token, since its operator has agreed only to an earlier list. */
+    /**
+     * A node may withhold a token, because its operator has opted in only to an earlier, shorter
+     * list of tokens.
+     */
     EARLIER_OPT_IN,
-    /** It is not known what the numbers of some nodes mean. */
+    /**
+     * A field's unit or meaning has changed between releases, and the release of some nodes is not
+     * known.
+     */
     UNKNOWN_UNIT,
-    /** Some nodes cannot report the field, or one of its tokens. */
+    /** Some nodes run a release that cannot report the field, or one of its tokens. */
     RELEASES_DIFFER
   }
 
   /**
-   * Whether it is about a field, a token or a chart, whose id may have a prefix such as {@code
-   * daily:}.
+   * Returns whether this note is about the given field, token or chart. A chart's id may have a
+   * prefix such as {@code daily:}, which is ignored.
    */
   public boolean isAbout(String id) {
     var name = id.substring(id.indexOf(':') + 1);

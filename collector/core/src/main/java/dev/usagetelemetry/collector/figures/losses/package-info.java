@@ -1,4 +1,4 @@
-/** Says beside a figure what is missing from it. */
+/** Makes the notes that tell a reader which data is missing from a figure. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.losses;
 

@@ -13,11 +13,14 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** The metrics by which a team is told of its service. Each names the service. */
+/**
+ * Exports the Prometheus metrics on which alerts about single services are based. Each sample has
+ * the service as a label.
+ */
 final class ServiceAlerts {
 
-  /** With 5,000 services, each has room for ten advisories. */
-  static final int MOST_ADVISORIES = 50_000;
+  /** The largest number of samples for advisories. With 5,000 services, that is ten for each. */
+  static final int MAX_ADVISORIES = 50_000;
 
   private static final Metric ADVISORY =
       new Metric("service_advisory", "1 for each advisory that affects a service");
@@ -35,13 +38,16 @@ final class ServiceAlerts {
 
   static final List<Metric> METRICS = List.of(ADVISORY, SUPPORT, SUPPORT_END, LAST_REPORT);
 
-  /** An alert is for news, so the latest of the high and critical advisories must have room. */
+  /**
+   * Decides which advisories are exported if there are too many. Alerts are about new problems, so
+   * the latest high and critical advisories come first.
+   */
   private static final Comparator<Advisory> MOST_URGENT_FIRST =
       Comparator.comparing((Advisory each) -> each.severity().compareTo(Severity.HIGH) > 0)
           .thenComparing(Advisory.LATEST_FIRST)
           .thenComparing(Advisory.MOST_SEVERE_FIRST);
 
-  /** The advisories of one service that have no series yet, the most urgent first. */
+  /** The advisories of one service that have not been exported yet, the most urgent first. */
   private record Pending(Labels service, Iterator<Advisory> advisories) {}
 
   private ServiceAlerts() {}
@@ -61,8 +67,9 @@ final class ServiceAlerts {
           .ifPresent(last -> to.add(LAST_REPORT, threshold.time(last), of));
       queue.add(new Pending(of, advisories(service).iterator()));
     }
-    // The services take turns, so that each one keeps its most urgent advisories within the limit.
-    var room = MOST_ADVISORIES;
+    // The services take turns, so that each service gets its most urgent advisories exported before
+    // the limit is reached.
+    var room = MAX_ADVISORIES;
     while (room > 0 && !queue.isEmpty()) {
       var next = queue.remove();
       if (next.advisories().hasNext()) {

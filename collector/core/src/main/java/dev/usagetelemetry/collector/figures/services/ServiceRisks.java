@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.figures.services;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.NodeRisk;
 import dev.usagetelemetry.collector.advisory.RunningVersion;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Holds what a service runs against the advisories and the ends of support. */
+/** Checks the versions that a service runs against the advisories and the end-of-support dates. */
 final class ServiceRisks {
 
   static final Comparator<Services.Risk> WORST_FIRST =
@@ -32,16 +32,22 @@ final class ServiceRisks {
               Services.Risk::advisories, Comparator.nullsFirst(Comparator.reverseOrder()))
           .thenComparing(Services.Risk::nextEnd, Comparator.nullsLast(Comparator.naturalOrder()));
 
-  /** One version of a part, as the catalog judges it and as the outputs show it. */
+  /**
+   * The result for one version of a product, component or library: the catalog's assessment, and
+   * the form in which the outputs show it.
+   */
   private record Judged(NodeRisk.Part risk, Services.Part shown) {}
 
   private final Products products;
   private final PublicationPolicy policy;
 
-  /** Support is judged as of today, since it also ends while a service is silent. */
+  /**
+   * The day on which support is judged. That is today, because support also ends while a service
+   * does not report.
+   */
   private final LocalDate today;
 
-  /** Many services share a version of a part, so each version is judged once. */
+  /** Caches the result for each version, because many services share the same versions. */
   private final Map<RunningVersion, Judged> judged = new HashMap<>();
 
   ServiceRisks(Products products, PublicationPolicy policy, LocalDate today) {
@@ -51,10 +57,11 @@ final class ServiceRisks {
   }
 
   /**
-   * Judges a service.
+   * Assesses the risks of one service.
    *
-   * @param name null for the nodes without a label
-   * @param unseen parts that the service may run beside those of its messages
+   * @param name the service's label; null for the nodes without a label
+   * @param unseen placeholders for software that the service may run but that its readable messages
+   *     do not show
    */
   Services.Service service(
       @Nullable String name, List<Sighting> running, List<RunningVersion> unseen) {
@@ -107,10 +114,12 @@ final class ServiceRisks {
   }
 
   private Services.Risk risk(
-      Verdict verdict, List<Advisory> advisories, Support support, Stream<LocalDate> ends) {
+      AffectedStatus verdict, List<Advisory> advisories, Support support, Stream<LocalDate> ends) {
     var worst = advisories.stream().findFirst();
     return new Services.Risk(
-        verdict == Verdict.UNKNOWN ? null : policy.threshold().countOrZero(advisories.size()),
+        verdict == AffectedStatus.UNKNOWN
+            ? null
+            : policy.threshold().countOrZero(advisories.size()),
         worst.map(Advisory::severity).orElse(null),
         worst.map(Advisory::id).orElse(null),
         support,
@@ -155,6 +164,6 @@ final class ServiceRisks {
         part.running().isReported() ? part.running().version() : null,
         part.support(),
         part.supportEnds(),
-        Verdict.UNKNOWN);
+        AffectedStatus.UNKNOWN);
   }
 }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
@@ -18,31 +18,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of the last week, and what each of them runs now.
+ * The services that have reported in the last week, and the versions that each runs now.
  *
- * @param count how many labels have reported
- * @param exposed those that a known advisory affects
- * @param unsupported those with a product, a component or a Java whose support has ended
- * @param unlabeled nodes without a label, which are no service
- * @param list the worst first
- * @param unlisted how many rows are past a limit
+ * @param count the number of different service labels
+ * @param exposed the services that a known advisory affects
+ * @param unsupported the services with a product, a component or a Java version whose support has
+ *     ended
+ * @param unlabeled the number of nodes without a label, which count as no service
+ * @param list the services, the one with the worst risk first
+ * @param unlisted the number of rows that were left out because of a limit
  */
 public record Services(
     Figure count,
-    Answer exposed,
-    Answer unsupported,
+    RiskCounts exposed,
+    RiskCounts unsupported,
     Figure unlabeled,
     List<Service> list,
     Figure unlisted) {
   /**
-   * Services by their answer. {@code yes} is null in place of zero if some are unknown. If messages
-   * of the week are missing, {@code unknown} is null in place of zero too.
+   * The numbers of services that have a risk, do not have it, or cannot be checked. {@code yes} is
+   * null instead of zero if some services are unknown. If messages of the week are missing, {@code
+   * unknown} is null instead of zero too.
    */
-  public record Answer(
+  public record RiskCounts(
       @Nullable Figure yes, Figure no, @Nullable Figure unknown, @JsonIgnore Survey survey) {
 
-    static Answer of(Survey survey) {
-      return new Answer(
+    static RiskCounts of(Survey survey) {
+      return new RiskCounts(
           survey.yes().count(),
           requireNonNull(survey.no().count()),
           survey.unknown().count(),
@@ -51,20 +53,21 @@ public record Services(
   }
 
   /**
-   * A service, or all nodes without a label.
+   * One service, or the group of all nodes without a label.
    *
-   * @param name null for the latter
-   * @param stacks the worst first; several during a rollout
+   * @param name the label; null for the nodes without one
+   * @param stacks the combinations of versions that it runs, the worst first; there are several
+   *     during a rollout
    */
   public record Service(@Nullable String name, Risk risk, List<Stack> stacks) {}
 
   /**
-   * What some nodes of a service run, and when one of them last reported.
+   * One combination of versions that nodes of a service run, and when such a node last reported.
    *
-   * @param components with the libraries
-   * @param unreported the parts of which their messages say nothing, for the page
-   * @param undated the parts that make its support unknown, for the page
-   * @param findings the most severe first, for the page and the metrics
+   * @param components the components and libraries
+   * @param unreported the parts whose versions the messages lack
+   * @param undated the parts without an end-of-support date, which make the support unknown
+   * @param findings the advisories that affect this combination, the most severe first
    */
   @JsonPropertyOrder({"product", "components", "java", "risk", "advisoryIds", "lastDay"})
   public record Stack(
@@ -77,7 +80,7 @@ public record Services(
       @JsonIgnore List<Advisory> findings,
       @JsonIgnore Instant lastReport) {
 
-    /** The most severe first. */
+    /** Returns the ids of the advisories that affect these versions, the most severe first. */
     @JsonProperty
     public List<String> advisoryIds() {
       return findings.stream().map(Advisory::id).toList();
@@ -90,10 +93,11 @@ public record Services(
   }
 
   /**
-   * A product, a component, a library or Java.
+   * One piece of software that a service runs: its product, a component, a library or Java.
    *
-   * @param version null if it is unknown
-   * @param verdict always unknown for Java, since a message lacks its update number
+   * @param version null if the version is unknown
+   * @param verdict whether an advisory affects it; always unknown for Java, because messages lack
+   *     Java's update number
    */
   public record Part(
       String id,
@@ -101,15 +105,17 @@ public record Services(
       @Nullable String version,
       Support support,
       @JsonIgnore @Nullable LocalDate supportEnds,
-      @JsonIgnore Verdict verdict) {}
+      @JsonIgnore AffectedStatus verdict) {}
 
   /**
-   * What is known against some parts.
+   * The combined risk of several pieces of software.
    *
-   * @param advisories how many affect any of them; null in place of zero if any was not checked
-   * @param worst the id of the most severe one
-   * @param support ended if that of any part has, and supported only if all that need dates are
-   * @param nextEnd the first day on which a part that has support now will lack it
+   * @param advisories the number of advisories that affect any piece; null instead of zero if some
+   *     piece could not be checked
+   * @param worst the id of the most severe advisory
+   * @param support ended if any piece's support has ended, and supported only if every piece that
+   *     has such dates is supported
+   * @param nextEnd the first day on which a piece that is supported now will no longer be
    */
   public record Risk(
       @Nullable Figure advisories,
@@ -117,5 +123,5 @@ public record Services(
       @Nullable String worst,
       Support support,
       @JsonIgnore @Nullable LocalDate nextEnd,
-      @JsonIgnore Verdict verdict) {}
+      @JsonIgnore AffectedStatus verdict) {}
 }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics and the table of the services. */
+/**
+ * Converts the figures of the services into Prometheus metrics and into rows for the command {@code
+ * query}.
+ */
 public final class ServicesExport {
   private static final Metric SERVICES =
       new Metric("services", "Services of your own fleet, by their answer to a question");
@@ -71,7 +74,7 @@ public final class ServicesExport {
     return requireNonNullElse(service.name(), "(no label)");
   }
 
-  private static void add(String question, Services.Answer answer, Export to) {
+  private static void add(String question, Services.RiskCounts answer, Export to) {
     var of = Labels.of("question", question);
     to.add(SERVICES, answer.yes(), of.and("answer", "yes"));
     to.add(SERVICES, answer.no(), of.and("answer", "no"));

@@ -22,10 +22,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the nodes of all products together by their labels (contributing/decisions/0038). */
+/** Groups the nodes of all products into services by their labels (contributing/decisions/0038). */
 public final class ServicesMaker {
-  /** A browser shows no more without a pause. */
-  private static final int MOST_ROWS = 5_000;
+  /**
+   * The largest number of rows in the table of services. With more, a browser becomes noticeably
+   * slow.
+   */
+  private static final int MAX_ROWS = 5_000;
 
   private final PublicationPolicy policy;
   private final LocalDate today;
@@ -35,9 +38,9 @@ public final class ServicesMaker {
   private long unread;
 
   /**
-   * Has no service yet.
+   * Creates a maker to which the products are then added.
    *
-   * @param gaps of all products, since a service may run any product
+   * @param gaps the unreadable days of all products, because a service may run any product
    */
   public ServicesMaker(Products products, PublicationPolicy policy, LocalDate today, Gaps gaps) {
     this.policy = policy;
@@ -46,7 +49,7 @@ public final class ServicesMaker {
     this.risks = new ServiceRisks(products, policy, today);
   }
 
-  /** Reads the labels of a product, if they may be shown. */
+  /** Reads the services that run a product. It does nothing unless service labels may be shown. */
   public void add(Product product, Messages days) throws SQLException {
     if (policy.withServices()) {
       var own = Sighting.of(product, days);
@@ -56,9 +59,9 @@ public final class ServicesMaker {
   }
 
   /**
-   * Null unless labels may be shown.
+   * Returns the services of all added products, or null if service labels may not be shown.
    *
-   * @param day the last one that is over, or today if there is no other
+   * @param day the last finished day, or today if there is no other
    */
   public @Nullable Services make(LocalDate day) {
     if (!policy.withServices()) {
@@ -89,12 +92,13 @@ public final class ServicesMaker {
         answer(labeled, risk -> risk.support().hasEnded(), completeness),
         count(unlabeled.stream().mapToLong(Sighting::nodes).sum()),
         firstRows(all),
-        count(unread + Math.max(0, rows - MOST_ROWS)));
+        count(unread + Math.max(0, rows - MAX_ROWS)));
   }
 
   /**
-   * A process reports every 24 hours. So it is gone once its service has reported that much later,
-   * or on a later day that is over.
+   * Assesses a service by the versions that it still runs. A process reports every 24 hours, so a
+   * combination of versions is gone once the service has reported 24 hours after it, or on a later
+   * finished day.
    */
   private Services.Service service(String name, List<Sighting> ofService) {
     var latest = Collections.max(ofService, Comparator.comparingLong(Sighting::from));
@@ -108,14 +112,17 @@ public final class ServicesMaker {
         unseenSince(LocalDate.ofEpochDay(since / Sighting.DAY)));
   }
 
-  /** An unreadable day may hold the only report of a process that still runs. */
+  /**
+   * Returns a placeholder for unknown software if a day since {@code first} cannot be read. That
+   * day may hold the only report of a process that still runs.
+   */
   private List<RunningVersion> unseenSince(LocalDate first) {
     return gaps.anySince(first) ? List.of(RunningVersion.UNREADABLE) : List.of();
   }
 
   private static List<Services.Service> firstRows(List<Services.Service> all) {
     var listed = new ArrayList<Services.Service>();
-    var room = MOST_ROWS;
+    var room = MAX_ROWS;
     for (var each : all) {
       var stacks = each.stacks().stream().limit(room).toList();
       room -= stacks.size();
@@ -126,13 +133,13 @@ public final class ServicesMaker {
     return List.copyOf(listed);
   }
 
-  private Services.Answer answer(
+  private Services.RiskCounts answer(
       List<Services.Service> all,
       Function<Services.Risk, Ternary> question,
       Completeness completeness) {
     var each =
         all.stream().map(service -> Survey.unanimous(question.apply(service.risk()), count(1)));
-    return Services.Answer.of(Survey.sum(each.toList(), completeness));
+    return Services.RiskCounts.of(Survey.sum(each.toList(), completeness));
   }
 
   private Figure count(long number) {

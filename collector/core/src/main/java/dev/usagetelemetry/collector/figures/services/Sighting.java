@@ -14,13 +14,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of a service that run the same versions. Times are in seconds since 1970.
+ * The nodes of one service that run the same versions. Times are in seconds since 1970.
  *
- * @param service null for nodes without a label
- * @param from the last of them reported at this time or later
- * @param until and at this time or earlier
- * @param nodes on the day that had most
- * @param ofProduct how many sightings the product has, with those that were not read
+ * @param service the label; null for nodes without one
+ * @param from the earliest possible time of these nodes' last report
+ * @param until the latest possible time of that report, which differs if only its day is stored
+ * @param nodes the number of nodes on the day that had most
+ * @param ofProduct the number of all sightings of the product, including those beyond the limit
  */
 record Sighting(
     String product,
@@ -34,10 +34,16 @@ record Sighting(
     long ofProduct) {
   static final long DAY = 86_400;
 
-  /** Only labels that change with each pod make more. */
-  private static final int MOST = 20_000;
+  /**
+   * The largest number of sightings that are read for a product. Only labels that change with each
+   * pod produce more.
+   */
+  private static final int MAX_SIGHTINGS = 20_000;
 
-  /** Nodes without a label are of the last day and today. */
+  /**
+   * Groups each node's latest message by service and versions. Nodes without a label count only on
+   * the last finished day and today.
+   */
   private static final String SQL =
       """
       SELECT %1$s, service, version, java, parts, versions, max(first), max(last), max(nodes), count(*) OVER ()
@@ -54,7 +60,7 @@ record Sighting(
       GROUP BY 2, 3, 4, 5, 6 ORDER BY 8 DESC, 2, 3, 4, 5, 6 LIMIT %8$s
       """;
 
-  /** Those of a product in its last week, the latest first. */
+  /** Returns a product's sightings of the last week, the latest first. */
   static List<Sighting> of(Product product, Messages days) throws SQLException {
     var messages = days.latestOfEachNode();
     var present = messages.columns();
@@ -70,7 +76,7 @@ record Sighting(
             Components.columns(product, messages, Optional.empty()),
             messages,
             DuckDb.quoteLiteral(days.span().to()),
-            MOST);
+            MAX_SIGHTINGS);
     return Records.of(Sighting.class, messages.derive(sql));
   }
 

@@ -1,4 +1,4 @@
-/** One's own fleet by its services, as their labels name them. */
+/** Computes the table of an organization's own services, which are named by their labels. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.services;
 

@@ -25,14 +25,17 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The sums of some counts on each of the last days, by default without short-lived nodes; of uses,
- * their rates.
+ * Sums counts over all nodes for each of the last 60 days, by default without short-lived nodes.
+ * Counts of uses are scaled to 24 hours before they are added.
  */
 final class DailySums {
 
   private static final int DAYS = 60;
 
-  /** Of the omitted nodes, it only matters whether any has a count above zero. */
+  /**
+   * Sums each field on each day. The omitted short-lived nodes matter only for one flag, which is
+   * true if the sum is 0 although an omitted node has a count above zero.
+   */
   private static final String SQL =
       """
       SELECT day, %1$s, sum(weights), max(most) = 0 AND max(max(most)) OVER (PARTITION BY day, %1$s) > 0, %2$s
@@ -44,10 +47,13 @@ final class DailySums {
 
   private final DaySpan span;
 
-  /** Empty where only short-lived nodes have a count, so that 0 would be false. */
+  /**
+   * The sums of each field by day. A day's value is empty if only short-lived nodes have a count,
+   * because a sum of 0 would then be misleading.
+   */
   private final Map<SchemaField, Map<LocalDate, Optional<RoundedSum>>> lines = new HashMap<>();
 
-  /** Reads only these fields. */
+  /** Reads the daily sums of the given fields. */
   DailySums(Reporters reporters, List<SchemaField> fields) throws SQLException {
     this.span = reporters.messages().span().last(DAYS);
     var counts = reporters.counts();
@@ -55,7 +61,7 @@ final class DailySums {
     var keys =
         "day, %s, %s AS omitted"
             .formatted(Sum.BY_INSTALLATION, reporters.withShortLived() ? "false" : "_short_lived");
-    var weight = counts.estimates().areNamed() ? "0" : "_max_weight";
+    var weight = counts.estimates().haveLastingIds() ? "0" : "_max_weight";
     for (var alike : fields.stream().collect(groupingBy(SchemaField::meaning)).values()) {
       UnaryOperator<String> scaled =
           alike.get(0).meaning() == Meaning.USES ? UseRate::of : UnaryOperator.identity();
@@ -84,7 +90,10 @@ final class DailySums {
     return lines.getOrDefault(field, Map.of()).getOrDefault(day, Optional.empty());
   }
 
-  /** A row for each day, with a number for each field; none if all are hidden. */
+  /**
+   * Returns one row for each day, with one number for each field. There are no rows if all numbers
+   * are hidden.
+   */
   List<Row> rows(List<SchemaField> fields, Threshold threshold) {
     var shown = new HashMap<String, Map<LocalDate, Figure>>();
     for (var field : fields) {
@@ -92,14 +101,14 @@ final class DailySums {
       lines
           .getOrDefault(field, Map.of())
           .forEach((day, sum) -> line.put(day, sum.map(each -> each.atLeast(threshold))));
-      shown.put(field.column(), Trend.withoutTellingGaps(line, threshold));
+      shown.put(field.column(), Trend.withoutRevealingGaps(line, threshold));
     }
     var rows =
         Row.daily(
             span.dates(),
             fields.stream().map(SchemaField::column).toList(),
             (day, column) -> Optional.ofNullable(requireNonNull(shown.get(column)).get(day)));
-    // The days before a field was introduced say nothing.
+    // The days before the fields were first reported are left out.
     return rows.stream().dropWhile(row -> !row.hasFigure()).toList();
   }
 }

@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Something that a server may use.
+ * A feature whose use is visible in a message.
  *
- * @param fields any of which shows a use
- * @param word the value that does so; empty for a count or a flag
- * @param isUsed whether a message shows a use, as SQL; NULL if it cannot tell
+ * @param fields the fields of which any can show a use
+ * @param word the value that means a use; empty for a count or a flag
+ * @param isUsed an SQL condition that is true if a message shows a use, and NULL if the message
+ *     lacks the fields
  */
 public record Feature(List<SchemaField> fields, String word, String isUsed) {
 
-  /** A count of uses. */
+  /** Returns the feature that is in use when a counter is above 0. */
   static Feature of(SchemaField count) {
     return new Feature(List.of(count), "", DuckDb.quoteIdentifier(count.column()) + " > 0");
   }

@@ -23,16 +23,23 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share of users of some features. It is "nobody" only if everybody who could tell has told.
- * Otherwise it is unknown: an installation lacks a field that its release can report, the collector
- * has dropped a value or lost a day, or an opt-in may withhold the token.
+ * Computes the share of installations that use each of several features. A share is zero only if
+ * everybody who could report the feature has done so. Otherwise it is unknown: an installation
+ * lacks a field that its release can report, the collector has dropped a value or lost a day, or an
+ * opt-in may withhold the token.
  */
 public final class FeatureShares {
 
-  /** DuckDB takes milliseconds to plan each aggregate. */
-  private static final int AT_A_TIME = 250;
+  /**
+   * The number of features in one query. It is limited because DuckDB takes milliseconds to plan
+   * each aggregate.
+   */
+  private static final int BATCH_SIZE = 250;
 
-  /** What a day's messages lack of a feature, the worst last. SQL has their ordinals. */
+  /**
+   * Says whether a day's messages lack a feature's value, and why; the worst case is last. The SQL
+   * in this class uses the ordinals.
+   */
   private enum Gap {
     NONE,
     ABSENT,
@@ -45,13 +52,16 @@ public final class FeatureShares {
   private final List<Feature> features;
   private final FeatureUsers users;
 
-  /** By the place of a feature that has no user in some span. */
+  /**
+   * The missing values on each day, by the feature's index. It has only features that have no user
+   * in some span.
+   */
   private final Map<Integer, Map<LocalDate, Gap>> gaps = new HashMap<>();
 
   /**
-   * Reads the messages.
+   * Reads the messages, and counts the users of the features.
    *
-   * @param spans as for {@link FeatureUsers}
+   * @param spans the spans of days, with the same limits as in {@link FeatureUsers}
    */
   public FeatureShares(Reporters reporters, List<Feature> features, List<DaySpan> spans)
       throws SQLException {
@@ -69,9 +79,9 @@ public final class FeatureShares {
             .boxed()
             .toList();
     var first = spans.stream().map(DaySpan::from).min(LocalDate::compareTo).orElseThrow();
-    for (var from = 0; from < unused.size(); from += AT_A_TIME) {
+    for (var from = 0; from < unused.size(); from += BATCH_SIZE) {
       readGaps(
-          unused.subList(from, Math.min(unused.size(), from + AT_A_TIME)),
+          unused.subList(from, Math.min(unused.size(), from + BATCH_SIZE)),
           new DaySpan(first, reporters.messages().shown().to()));
     }
   }
@@ -99,7 +109,10 @@ public final class FeatureShares {
     }
   }
 
-  /** A merged message may have a count, and lack the uses of an earlier message all the same. */
+  /**
+   * Returns an SQL expression for a message's {@link Gap}. A dropped token is checked first,
+   * because a day's merged message can have a count and still lack the uses of an earlier message.
+   */
   private String gap(Feature feature) {
     var history = reporters.product().history();
     var mayReport =
@@ -113,7 +126,7 @@ public final class FeatureShares {
         .formatted(
             hasMark(feature, SchemaField::digests),
             feature.isUsed(),
-            hasMark(feature, SchemaField::lossMarks),
+            hasMark(feature, SchemaField::dropMarkers),
             mayReport);
   }
 
@@ -129,7 +142,10 @@ public final class FeatureShares {
     return users;
   }
 
-  /** Of the feature at a place, in one of the spans; null if too few report it. */
+  /**
+   * Returns the users and non-users of the feature with this index in one of the spans, or null if
+   * too few installations report the feature.
+   */
   public @Nullable Survey of(int feature, DaySpan span) {
     var hasOtherUsers = span.equals(reporters.active().week()) && uncounted(feature).isPresent();
     var completeness =
@@ -145,19 +161,26 @@ public final class FeatureShares {
             completeness);
   }
 
-  /** Returns those whose messages lack the field of a feature. */
+  /** Returns the installations whose messages lack a feature's field. */
   public Headcount silent(int feature, DaySpan span) {
     var counted = users.of(feature, span);
     return Headcount.of(counted.all()).minus(Headcount.of(counted.reporting()));
   }
 
-  /** Returns the short-lived users of the last 7 days if no active installation is a user. */
+  /**
+   * Returns the short-lived users outside the total of the last 7 days, but only if no active
+   * installation uses the feature.
+   */
   public Optional<Uncounted> uncounted(int feature) {
     return Uncounted.of(Headcount.of(users.uncounted(feature)), reporters.threshold())
         .filter(any -> users.of(feature, reporters.active().week()).using().count() == 0);
   }
 
-  /** A node may lack a field by its role, so another node of its installation can tell instead. */
+  /**
+   * Returns whether values are missing that could show a use of a feature. A node may lack a field
+   * because of its role, so that counts only if no other node of its installation has reported the
+   * field.
+   */
   private boolean lacksValues(int feature, DaySpan span) {
     var found =
         gaps.getOrDefault(feature, Map.of()).entrySet().stream()

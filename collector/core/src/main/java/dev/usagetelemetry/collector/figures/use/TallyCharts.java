@@ -24,18 +24,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One chart for each tally of tokens, with the most used first. */
+/** Makes one bar chart for each field that counts by token, with the most used token first. */
 public final class TallyCharts {
 
-  /** A hidden count is less than each that is shown, and more than zero. */
-  public static final Comparator<@Nullable Figure> MOST_FIRST =
+  /**
+   * Sorts counts from the highest to the lowest. A hidden count, which is null, comes after all
+   * shown counts but before zero.
+   */
+  public static final Comparator<@Nullable Figure> HIGHEST_FIRST =
       Comparator.comparing((@Nullable Figure count) -> count != null && count.isZero())
           .thenComparing(Comparator.nullsLast(Comparator.<Figure>reverseOrder()));
 
-  /** For rows of shares. It reads only what is shown, or the order would tell more. */
+  /**
+   * Sorts the rows of a chart by their users, and then by their sums. It compares only published
+   * numbers, because an order by the exact numbers would reveal more.
+   */
   public static final Comparator<Row> BY_USE =
-      Comparator.comparing((Row row) -> row.figure(1), MOST_FIRST)
-          .thenComparing(row -> row.figure(3), MOST_FIRST);
+      Comparator.comparing((Row row) -> row.figure(1), HIGHEST_FIRST)
+          .thenComparing(row -> row.figure(3), HIGHEST_FIRST);
 
   private record Having(int place, Headcount with, Headcount without, Headcount silent) {}
 
@@ -73,15 +79,16 @@ public final class TallyCharts {
     return tallies;
   }
 
-  /** The tokens that have a row in a chart, by their columns. */
+  /** Returns the stored column names of the tokens that have a row in a chart. */
   public List<String> shown() {
     return summed;
   }
 
   /**
-   * Some tokens of a tally.
+   * The data of one tally's chart.
    *
-   * @param rows the token, its users, their percentage, its sum, and the upper end of that
+   * @param rows for each token: its name, its users, their percentage, its sum, and the upper bound
+   *     of that sum
    */
   record Shares(String words, List<String> columns, List<Chart.Share> rows) {}
 

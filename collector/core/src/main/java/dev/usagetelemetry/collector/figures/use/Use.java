@@ -5,15 +5,15 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a feature is used. A number is null if it is hidden or unknown.
+ * The figures of how much one feature is used. A number is null if it is hidden or unknown.
  *
- * @param among what {@code users} and {@code percent} count: "installations", or "nodes" if
- *     messages do not tell which belong together
- * @param users how many use it at all
- * @param percentAtMost if {@code percent} is the lower end of a range
- * @param perDay uses on the last day, over the whole fleet
- * @param perDayAtMost if coarse messages have rounded their counts down
- * @param fewerThan in place of {@code users}
+ * @param among the unit of {@code users} and {@code percent}: "installations", or "nodes" if
+ *     messages do not reveal which nodes belong together
+ * @param users how many have used the feature at least once
+ * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
+ * @param perDay the uses in the whole fleet on the last day
+ * @param perDayAtMost the upper bound of these uses, if agents have rounded their counts down
+ * @param fewerThan the number that {@code users} stays below, if they are too few
  */
 public record Use(
     String field,

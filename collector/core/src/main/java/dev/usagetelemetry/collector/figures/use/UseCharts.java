@@ -22,10 +22,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Who uses which feature, and sums over time: of all uses, and of the counts that are crossed. */
+/**
+ * Makes the chart of who uses which feature, and the charts of daily sums: one for each count of
+ * uses, and one for each count that {@code --cross} names.
+ */
 public final class UseCharts {
 
-  /** Begin the ids of the charts over time. */
+  /** The prefix of the id of a chart of uses per day. */
   public static final String USES = "daily:";
 
   public static final String SUM = "sum:";
@@ -38,7 +41,7 @@ public final class UseCharts {
   private final List<Use> uses = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
 
-  /** Reads no message if the product counts no use. */
+  /** Makes the charts. If the product has no field for them, no message is read. */
   public UseCharts(Reporters reporters, List<SchemaField> fields, Headings headings)
       throws SQLException {
     this.headings = headings;
@@ -91,7 +94,10 @@ public final class UseCharts {
     return charts;
   }
 
-  /** The rows of some tokens in the chart of all features; empty if there is no such chart. */
+  /**
+   * Returns the rows that the given tokens have in the chart of all features, or nothing if there
+   * is no such chart.
+   */
   Optional<TallyCharts.Shares> ofTokens(List<SchemaField> tokens) {
     var rows = new ArrayList<Chart.Share>();
     for (var token : tokens) {
@@ -119,7 +125,8 @@ public final class UseCharts {
       var survey = all.of(at, active.week());
       if (survey != null) {
         var share = survey.yes();
-        // A sum over a few installations would tell what the share hides.
+        // If the users are too few to be shown, their sum is hidden too, because it would reveal
+        // something about them.
         var sum = sums.on(day, field).filter(any -> share.count() != null);
         var use =
             new Use(
@@ -165,7 +172,10 @@ public final class UseCharts {
     }
   }
 
-  /** The tokens of a tally share a chart. */
+  /**
+   * Adds a chart of the uses per day for each feature whose users are shown. The tokens of one
+   * tally share a chart.
+   */
   private void addUses(List<SchemaField> features, DailySums sums) {
     var shown = uses.stream().filter(use -> use.users() != null).map(Use::field).collect(toSet());
     var byChart = new LinkedHashMap<String, List<SchemaField>>();

@@ -8,7 +8,10 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
-/** The metrics and the table of uses. */
+/**
+ * Converts the figures about the use of features into Prometheus metrics and into rows for the
+ * command {@code query}.
+ */
 public final class UseExport {
 
   private static final Metric FEATURE_USERS =

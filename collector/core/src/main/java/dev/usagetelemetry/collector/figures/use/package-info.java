@@ -1,4 +1,4 @@
-/** Which features do they use, and how often? */
+/** Computes which features the installations use, and how often. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.use;
 

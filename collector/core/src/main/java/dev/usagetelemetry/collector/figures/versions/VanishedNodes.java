@@ -17,25 +17,29 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds releases after which nodes vanish, with a log-rank test: on each day, it compares the nodes
- * that ran a version with those that ran any other. Each node weighs its share of an installation,
- * since the nodes of a cluster stay or leave together. So neither an outage nor a wave of upgrades
- * counts against one. Each period of ids is read apart.
+ * Finds releases after which unusually many nodes stop reporting. It uses a log-rank test, which
+ * compares on each day the nodes that ran a version with the nodes that ran any other. So neither
+ * an outage nor a wave of upgrades counts against a release. Each node is weighted by its share of
+ * an installation, because the nodes of a cluster stay or leave together. Each period of ids is
+ * read separately.
  */
 public final class VanishedNodes {
 
   private static final int DAYS = 60;
 
   /**
-   * For how many days a node may be silent before it counts as gone. It must also have been known
-   * for as long, since new installations run new versions and are the first to be given up.
+   * The number of days without a report after which a node counts as gone. A node must also have
+   * been known for that long, because new installations run new versions and are the most likely to
+   * be abandoned.
    */
-  private static final int PATIENCE = 7;
+  private static final int DAYS_UNTIL_GONE = 7;
 
-  /** In standard deviations. */
-  private static final double CHANCE = 4;
+  /**
+   * The number of standard deviations by which a version's losses must exceed the expected losses.
+   */
+  private static final double MIN_DEVIATIONS = 4;
 
-  private static final double TIMES = 2;
+  private static final double MIN_RATIO = 2;
 
   private static final String SQL =
       """
@@ -48,10 +52,10 @@ public final class VanishedNodes {
       """;
 
   /**
-   * Some nodes of a day.
+   * A group of nodes that reported on one day.
    *
-   * @param shares the installations that they add up to
-   * @param gone those that were never seen again
+   * @param shares the number of installations that these nodes add up to
+   * @param gone the nodes among them that never reported again
    */
   private record Nodes(double all, double shares, Headcount gone) {
 
@@ -66,14 +70,14 @@ public final class VanishedNodes {
 
   private VanishedNodes() {}
 
-  /** A sentence about each such release. */
+  /** Returns a sentence for each release after which unusually many nodes have vanished. */
   public static List<String> words(Messages days, VersionCounts versions, Threshold threshold)
       throws SQLException {
     var everybody = new HashMap<LocalDate, Nodes>();
     var byVersion = new TreeMap<String, Map<LocalDate, Nodes>>();
     for (var ids : days.span().last(DAYS).byIds()) {
       var messages = days.during(ids);
-      var sql = SQL.formatted(DuckDb.quoteLiteral(ids.to()), PATIENCE, messages);
+      var sql = SQL.formatted(DuckDb.quoteLiteral(ids.to()), DAYS_UNTIL_GONE, messages);
       for (var row : Records.of(Running.class, messages.derive(sql))) {
         everybody.merge(row.day(), row.nodes(), Nodes::plus);
         byVersion
@@ -98,8 +102,8 @@ public final class VanishedNodes {
     var othersGone = all.gone().minus(own.gone());
     var others = all.shares() - own.shares();
     if (gone == null
-        || own.gone().shares() * others <= TIMES * othersGone.shares() * own.shares()
-        || own.gone().count() * others <= TIMES * othersGone.shares() * own.all()
+        || own.gone().shares() * others <= MIN_RATIO * othersGone.shares() * own.shares()
+        || own.gone().count() * others <= MIN_RATIO * othersGone.shares() * own.all()
         || isChance(own, days, everybody)) {
       return Optional.empty();
     }
@@ -122,7 +126,7 @@ public final class VanishedNodes {
       expected += all.gone().shares() * share;
       variance += all.gone().shares() * share * (1 - share);
     }
-    // One more installation allows for the skew of small counts.
-    return own.gone().shares() - expected <= CHANCE * Math.sqrt(variance + 1);
+    // Adding 1 to the variance allows for the skewed distribution of small counts.
+    return own.gone().shares() - expected <= MIN_DEVIATIONS * Math.sqrt(variance + 1);
   }
 }

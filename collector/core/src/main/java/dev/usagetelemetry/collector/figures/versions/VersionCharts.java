@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Versions as a vendor thinks of them: who runs which, and how fast a release spreads. */
+/** Makes the charts of which versions are running, and of how fast each release spreads. */
 public final class VersionCharts {
 
-  /** A curve of more days says nothing about how fast a release spreads. */
-  private static final int LONGEST = 180;
+  /**
+   * The number of days after a release for which its spread is drawn. Later days say nothing about
+   * its speed.
+   */
+  private static final int MAX_DAYS = 180;
 
   private final VersionCounts versions;
 
@@ -26,7 +29,11 @@ public final class VersionCharts {
   private final LocalDate day;
   private final Threshold threshold;
 
-  /** Charts up to the last day that is over. */
+  /**
+   * Prepares the charts.
+   *
+   * @param day the last finished day
+   */
   public VersionCharts(VersionCounts versions, LocalDate day, Threshold threshold) {
     this.threshold = threshold;
     this.versions = versions;
@@ -34,7 +41,10 @@ public final class VersionCharts {
     this.day = day;
   }
 
-  /** How fast the releases have spread; empty if none that is shown has a date. */
+  /**
+   * Returns the chart of how fast releases have spread, or nothing if no shown version has a
+   * release date.
+   */
   public Optional<Chart> spread() {
     var shown = versions.names();
     var dated =
@@ -44,7 +54,7 @@ public final class VersionCharts {
     return dated.isEmpty() ? Optional.empty() : Optional.of(spread(dated));
   }
 
-  /** The versions of the active installations. */
+  /** Returns the bar chart of the versions that the active installations run. */
   public Chart now() {
     return Chart.of(
         "version",
@@ -64,7 +74,10 @@ public final class VersionCharts {
         row.withDate(release.date()).withDate(release.supportEnds()), share.percentAtMost());
   }
 
-  /** Explains the numbers of the charts over time; empty if all are exact. */
+  /**
+   * Returns the sentence that explains approximate numbers in the charts over time, or an empty
+   * string if all numbers are exact.
+   */
   private String precision() {
     var days = versions.days().stream().map(versions::on);
     return days.filter(nodes -> !nodes.isExact())
@@ -73,15 +86,19 @@ public final class VersionCharts {
         .orElse("");
   }
 
-  /** How many percent of the nodes ran a release, by the days since it came out. */
+  /**
+   * Returns the chart of the percentage of nodes that ran each release, by the days since it came
+   * out.
+   */
   private Chart spread(List<Release> dated) {
     var rows = new ArrayList<Row>();
-    for (var passed = 0; passed <= LONGEST; passed++) {
+    for (var passed = 0; passed <= MAX_DAYS; passed++) {
       var row = Row.ofDays(Duration.ofDays(passed));
       for (var release : dated) {
         row = row.with(percent(release, passed));
       }
-      // A day without a figure stays between the others, so that the axis has no jump.
+      // A day without a figure is kept if it lies between days with figures, so that the axis does
+      // not skip days.
       if (row.hasFigure() || !rows.isEmpty()) {
         rows.add(row);
       }
@@ -112,7 +129,7 @@ public final class VersionCharts {
     return count == null ? null : count.percentOf(nodes.total());
   }
 
-  /** Returns the nodes of each day by their version. */
+  /** Returns the stacked chart of each day's nodes by their version. */
   public Chart overTime() {
     var names = versions.names();
     var rows =

@@ -29,18 +29,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many nodes ran each version on each day. Everything that is shown about versions comes from
- * these groups, so that no chart reveals what another one hides.
+ * Counts how many nodes ran each version on each day. Every figure about versions comes from these
+ * same groups, so that no chart reveals what another chart hides.
  */
 public final class VersionCounts {
 
-  /** As many as the page has colors. */
-  private static final int MOST_VERSIONS = 12;
+  /**
+   * The largest number of versions in a chart over time, which is the number of colors that the
+   * page has.
+   */
+  private static final int MAX_VERSIONS = 12;
 
-  private static final int MOST_OF_A_DAY = 8;
-  private static final int MOST_OF_OWN_FLEET = 50;
+  private static final int MAX_CURRENT_VERSIONS = 8;
+  private static final int MAX_BARS_IF_EXACT = 50;
 
-  /** The latest ones are shown even if only a few nodes run them yet. */
+  /**
+   * The number of newest versions that get a place in the charts even if older versions have more
+   * nodes.
+   */
   private static final int LATEST = 3;
 
   private record Running(@Nullable String version, Headcount nodes) {}
@@ -56,7 +62,9 @@ public final class VersionCounts {
   private final Map<String, Headcount> running = new TreeMap<>();
   private final Breakdown now;
 
-  /** What messages say for each shown version: {@code v4.4.0} and {@code 4.4.0} are one. */
+  /**
+   * For each shown version, its spellings in messages, such as {@code v4.4.0} and {@code 4.4.0}.
+   */
   private final Map<String, Set<String>> texts = new TreeMap<>();
 
   public VersionCounts(Reporters reporters) throws SQLException {
@@ -87,8 +95,9 @@ public final class VersionCounts {
     var byDay = new TreeMap<LocalDate, Map<String, Headcount>>();
     counts.forEach((day, ofDay) -> byDay.put(day, group(ofDay, named)));
     this.days = threshold.breakdowns(byDay);
-    // The owner of the fleet gets more bars than there are colors over time.
-    var frequent = threshold.breakdown(running).labels().stream().limit(MOST_OF_OWN_FLEET).toList();
+    // If nothing is hidden, the bar chart may have more versions than the charts over time, which
+    // are limited by their colors.
+    var frequent = threshold.breakdown(running).labels().stream().limit(MAX_BARS_IF_EXACT).toList();
     this.now = on(shown.to()).next(group(running, threshold.hidesNothing() ? frequent : named));
     this.names = named.stream().filter(this::isShown).toList();
   }
@@ -98,8 +107,9 @@ public final class VersionCounts {
   }
 
   /**
-   * Those that most nodes run now, the latest ones, and then those of the past. They are in the
-   * order of their nodes over all days, so that each keeps its place in the chart.
+   * Chooses the versions that the charts name: the most common ones now, then the newest, then
+   * common ones of the past. The result is sorted by the nodes over all days, so that each version
+   * keeps its place in the chart.
    */
   private List<String> named(Map<String, Headcount> current) {
     var sums = new HashMap<String, Headcount>();
@@ -119,10 +129,10 @@ public final class VersionCounts {
             .sorted(new VersionOrder().reversed())
             .limit(LATEST);
     var chosen =
-        Stream.of(frequent.stream().limit(MOST_OF_A_DAY), latest, ever.stream())
+        Stream.of(frequent.stream().limit(MAX_CURRENT_VERSIONS), latest, ever.stream())
             .flatMap(each -> each)
             .distinct()
-            .limit(MOST_VERSIONS)
+            .limit(MAX_VERSIONS)
             .toList();
     return ever.stream().filter(chosen::contains).toList();
   }
@@ -155,7 +165,7 @@ public final class VersionCounts {
     return days.values().stream().anyMatch(groups -> groups.labels().contains(name));
   }
 
-  /** The versions that are shown on any day, the most frequent first, "other" last. */
+  /** Returns the versions that are shown on any day, the most frequent first and "other" last. */
   List<String> names() {
     var all = new ArrayList<>(names);
     if (isShown(Grouping.OTHER)) {
@@ -164,7 +174,10 @@ public final class VersionCounts {
     return all;
   }
 
-  /** The listed ones and those that are shown over time, the newest first. */
+  /**
+   * Returns the releases from the list of versions together with those that the charts show, the
+   * newest first.
+   */
   List<Release> releases() {
     return Stream.concat(listed().stream().map(Release::version), inOrder().stream())
         .distinct()
@@ -173,7 +186,7 @@ public final class VersionCounts {
         .toList();
   }
 
-  /** The newest first. */
+  /** Returns the releases from the list of versions, the newest first. */
   List<Release> listed() {
     return policy.listed(product.id());
   }
@@ -182,27 +195,30 @@ public final class VersionCounts {
     return policy.isListed(product.id(), name);
   }
 
-  /** What is known about a version that is shown under this name. */
+  /** Returns what the list of versions says about the version that is shown under this name. */
   Release release(String name) {
     return policy.release(product.id(), name);
   }
 
-  /** The nodes of the active installations. */
+  /** Returns the nodes of the active installations, grouped by version. */
   public Breakdown now() {
     return now;
   }
 
-  /** The bar of {@link #now} that has what a message says. */
+  /** Returns the label of the bar in {@link #now} that includes a message's version. */
   public String barOf(@Nullable String version) {
     return now.labels().contains(nameOf(version)) ? nameOf(version) : Grouping.OTHER;
   }
 
-  /** From the first to the last, with those on which no node reported. */
+  /** Returns all days from the first to the last, including days on which no node reported. */
   public List<LocalDate> days() {
     return shown.dates();
   }
 
-  /** Too exact to be shown. */
+  /**
+   * Returns the exact nodes of each day and version. These counts must pass the threshold for small
+   * groups before they are shown.
+   */
   public List<DailyNodes.Group> rows() {
     return rows;
   }
@@ -211,14 +227,19 @@ public final class VersionCounts {
     return days.getOrDefault(day, policy.threshold().breakdown(Map.of()));
   }
 
-  /** The name for what a message says. */
+  /**
+   * Returns the name under which a message's version is shown, or "absent" if the message has none.
+   */
   public String nameOf(@Nullable String version) {
     return version == null
         ? Division.ABSENT
         : namesOfTexts.computeIfAbsent(version, text -> policy.shownVersion(product.id(), text));
   }
 
-  /** Divides the active nodes into these groups, the newest version first. */
+  /**
+   * Returns the groups of the active nodes by version, with the SQL condition of each, the newest
+   * version first.
+   */
   public Division division() {
     var named =
         now.labels().stream()
@@ -241,7 +262,7 @@ public final class VersionCounts {
         .orElse("version IS NULL");
   }
 
-  /** The versions that any chart shows, the newest first. */
+  /** Returns the versions that the charts over time show, the newest first. */
   public List<String> inOrder() {
     return names.stream()
         .filter(VersionCounts::isVersion)

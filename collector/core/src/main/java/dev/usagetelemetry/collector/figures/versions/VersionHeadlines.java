@@ -21,8 +21,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many active installations run the latest versions, and how old versions are. Each counts by
- * its oldest node.
+ * Makes the headlines about how many active installations run the latest versions, and how old
+ * their versions are. An installation is judged by its node with the oldest version.
  */
 public final class VersionHeadlines {
 
@@ -30,7 +30,7 @@ public final class VersionHeadlines {
 
   private final VersionCounts versions;
   private final Stacks stacks;
-  private final ActiveInstallations.Among among;
+  private final ActiveInstallations.CountingUnit among;
   private final LocalDate day;
   private final PublicationPolicy policy;
 
@@ -60,7 +60,10 @@ public final class VersionHeadlines {
     return headlines;
   }
 
-  /** Who runs only the latest versions; empty if it is not known which these are. */
+  /**
+   * Returns the statement about the installations that run only the latest three versions, or
+   * nothing if it is not known which versions these are.
+   */
   public Optional<Statement> statement() {
     var latest = latest();
     if (latest.isEmpty()) {
@@ -88,8 +91,9 @@ public final class VersionHeadlines {
   }
 
   /**
-   * Only a list of exact versions tells which are the latest. Without one, a vendor's users come
-   * close, but the fleet of one organization may be years behind.
+   * Returns the latest three versions, or an empty list if they are not known. A list of exact
+   * versions names them. Without a list, the highest versions among a vendor's users come close,
+   * but one organization's own fleet may be years behind.
    */
   private List<String> latest() {
     var hasList = policy.versions() != null;
@@ -113,7 +117,7 @@ public final class VersionHeadlines {
         : List.of();
   }
 
-  /** Without candidates, and without those that are only planned. */
+  /** Removes previews such as release candidates, and releases whose date is in the future. */
   private List<Release> released(List<Release> all) {
     return all.stream()
         .filter(each -> !VersionOrder.isPreview(each.version()))
@@ -122,8 +126,8 @@ public final class VersionHeadlines {
   }
 
   /**
-   * No version in the chart is unlisted and newer than one of the latest three, as 9.4.53 is than
-   * 9.4.
+   * Returns whether the list of versions is up to date. It is not if the chart shows an unlisted
+   * version that is newer than one of the list's latest three, as 9.4.53 is newer than 9.4.
    */
   private boolean listIsCurrent() {
     var latest = released(versions.listed()).stream().limit(LATEST).map(Release::version).toList();
@@ -134,9 +138,13 @@ public final class VersionHeadlines {
         .noneMatch(name -> latest.stream().anyMatch(listed -> order.compare(name, listed) > 0));
   }
 
-  /** Half run only versions that are at most this old; null if too few have a date. */
+  /**
+   * Returns the age in days that the versions of half of the installations do not exceed, or null
+   * if too few versions have a release date.
+   */
   private @Nullable Figure medianAge() {
-    // A patch of an old line may be younger than a higher version.
+    // Ages are taken from dates and not from the order of versions, because a patch of an old
+    // release line may be younger than a higher version.
     var ages = new HashMap<String, Long>();
     for (var release : versions.listed()) {
       var date = release.date();

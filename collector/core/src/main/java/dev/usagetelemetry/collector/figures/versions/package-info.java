@@ -1,4 +1,4 @@
-/** Which versions do they run? */
+/** Computes which versions the installations run, and how fast new releases spread. */
 @NullMarked
 package dev.usagetelemetry.collector.figures.versions;
 

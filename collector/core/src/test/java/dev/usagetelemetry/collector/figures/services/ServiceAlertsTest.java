@@ -6,8 +6,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.advisory.Advisory;
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
-import dev.usagetelemetry.collector.advisory.Verdict;
 import dev.usagetelemetry.collector.figures.chart.Export;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Survey;
@@ -36,10 +36,16 @@ class ServiceAlertsTest {
                         age))
             .sorted(Advisory.MOST_SEVERE_FIRST)
             .toList();
-    var part = new Services.Part("shop", "Shop", "1.0.0", Support.SUPPORTED, DAY, Verdict.AFFECTED);
+    var part =
+        new Services.Part("shop", "Shop", "1.0.0", Support.SUPPORTED, DAY, AffectedStatus.AFFECTED);
     var risk =
         new Services.Risk(
-            figure(60), Severity.CRITICAL, "CVE-2", Support.SUPPORTED, DAY, Verdict.AFFECTED);
+            figure(60),
+            Severity.CRITICAL,
+            "CVE-2",
+            Support.SUPPORTED,
+            DAY,
+            AffectedStatus.AFFECTED);
     var stack =
         new Services.Stack(
             part, List.of(), part, risk, List.of(), List.of(), findings, Instant.EPOCH);
@@ -47,7 +53,7 @@ class ServiceAlertsTest {
         IntStream.range(0, 5_000)
             .mapToObj(at -> new Services.Service("service-" + at, risk, List.of(stack)))
             .toList();
-    var answer = Services.Answer.of(Survey.unanimous(Ternary.YES, figure(5_000)));
+    var answer = Services.RiskCounts.of(Survey.unanimous(Ternary.YES, figure(5_000)));
     var export = new Export();
 
     ServicesExport.add(

@@ -10,7 +10,7 @@ import java.util.List;
  * Generates the synthetic installations of a product: those that exist from the start, those that
  * join later, and short-lived installations.
  */
-final class Population {
+final class InstallationGenerator {
 
   /** The distribution of installation sizes, in nodes. Most installations are a single server. */
   private static final List<Integer> SIZES = List.of(1, 1, 1, 1, 1, 1, 1, 1, 2, 3, 3, 3, 5, 7);
@@ -36,7 +36,7 @@ final class Population {
   private final List<SyntheticRelease> releases;
   private final List<Installation> installations = new ArrayList<>();
 
-  private Population(Product product, long seed, LocalDate first, LocalDate last) {
+  private InstallationGenerator(Product product, long seed, LocalDate first, LocalDate last) {
     this.product = product;
     this.seed = SeededRandom.bits(seed, product.id().hashCode());
     this.first = first;
@@ -50,7 +50,7 @@ final class Population {
    */
   static List<Installation> of(
       Product product, int nodes, long seed, LocalDate first, LocalDate last) {
-    var population = new Population(product, seed, first, last);
+    var population = new InstallationGenerator(product, seed, first, last);
     population.settle(nodes);
     for (var day = first; !day.isAfter(last); day = day.plusDays(1)) {
       population.add(day, nodes * JOIN_RATE, true);

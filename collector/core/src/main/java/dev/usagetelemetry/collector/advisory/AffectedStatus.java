@@ -5,7 +5,7 @@ import dev.usagetelemetry.collector.suppression.Ternary;
 import java.util.Locale;
 
 /** Whether a version has a known vulnerability. */
-public enum Verdict {
+public enum AffectedStatus {
   AFFECTED,
   UNAFFECTED,
   /**
@@ -33,7 +33,7 @@ public enum Verdict {
    * Combines the results for two parts of a node: the node is affected if either part is, and
    * unaffected only if both are.
    */
-  public Verdict and(Verdict other) {
+  public AffectedStatus and(AffectedStatus other) {
     return this == UNAFFECTED || other == AFFECTED ? other : this;
   }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
  *
  * @param messages the number of messages in the file that are deleted or lose a field
  */
-public record Finding(Path file, Kind kind, long messages) {
+public record AffectedFile(Path file, Kind kind, long messages) {
   /** The kind of an affected file, which decides what the deletion does with it. */
   public enum Kind {
     /** A day's file, which is rewritten without the deleted data, or removed if nothing is left. */

@@ -9,16 +9,19 @@ import dev.usagetelemetry.collector.suppression.Ternary;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Counts the nodes for which a question has the answer yes, no, or none. */
-public final class Answers {
+/**
+ * Counts a product's nodes by their answer (yes, no or unknown) to a question about a risk, such as
+ * whether they are insecure.
+ */
+public final class RiskCounter {
 
   private final PublicationPolicy policy;
 
-  public Answers(PublicationPolicy policy) {
+  public RiskCounter(PublicationPolicy policy) {
     this.policy = policy;
   }
 
-  /** Asks all nodes of a product. Support is judged as of {@code day}. */
+  /** Evaluates a question for all nodes of a product. Support is judged as of {@code day}. */
   Survey to(Question question, Census census, LocalDate day) {
     var known = census.withComponents().get(question);
     if (known != null) {

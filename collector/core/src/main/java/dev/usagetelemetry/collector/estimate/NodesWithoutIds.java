@@ -13,35 +13,39 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Estimates how many installations reported on a day without lasting ids, from the ages of their
+ * Estimates how many installations without lasting ids reported on a day, from the uptimes of their
  * processes. An agent reports an hour after its start and then every 24 hours, so a process sends
- * one message in its first day, one in its second, and so on. For a day d, let F, S and T count
- * these first, second and third reports, and A all of them.
+ * one message in its first day, one in its second, and so on. For a day d, let F, S and T be the
+ * numbers of first, second and third reports, and A the number of all reports.
  *
  * <p>A server that restarts sends two messages on that day if its old process has reported before
- * the restart, and its new one reports before midnight. Both have to fall into the day's first 23
- * hours, which has the probability q = (23/24)^2, and they come in that order half of the time. Two
- * kinds of servers do so:
+ * the restart, and its new process reports before midnight. Both events must fall into the day's
+ * first 23 hours, which has the probability q = (23/24)^2, and they come in that order half of the
+ * time. Two kinds of servers do so:
  *
  * <ul>
- *   <li>Those that restart about daily. Each of their processes that reaches a second report has a
- *       successor on that day and no third report, so these are D = S(d) - T(d + 1).
- *   <li>Those whose new process lasts. They reach a third report, so they are L = T(d + 2).
+ *   <li>Servers that restart about daily. Each of their processes that reaches a second report has
+ *       a successor on that day and no third report, so their number is D = S(d) - T(d + 1).
+ *   <li>Servers whose new process lasts. They reach a third report, so their number is L = T(d +
+ *       2).
  * </ul>
  *
- * <p>So q(D + L/2) servers are in A twice. A test run is in neither D nor L, however many there
- * are. The servers in use are the A - F that had been up for a day, and the restarted ones without
- * an older message on that day. The latter are the part 1 - q/2 of all that restart, who are L and
+ * <p>So A counts q(D + L/2) servers twice. A test run is in neither D nor L. The servers in real
+ * use are the A - F that had been up for a day, plus the restarted servers without an older message
+ * on that day. The latter are the fraction 1 - q/2 of all restarted servers, which number L plus
  * about D / (q/2).
  *
- * <p>That estimate misses servers that are deployed on each weekday, since their processes never
- * reach a second report. They show on weekends, as processes that outlive their first day but not
- * their fourth. So a day has at least the processes that last longer, and as many others as the
- * weekends around it had.
+ * <p>That estimate misses servers that are redeployed on each weekday, because their processes
+ * never reach a second report. They show up on weekends, as processes that outlive their first day
+ * but not their fourth. So a day has at least the processes that last longer, plus as many others
+ * as the weekends around it had.
  */
-final class NamelessNodes {
+final class NodesWithoutIds {
 
-  /** For each day, the reports by age, in the least and in the most that their shares can be. */
+  /**
+   * Sums the reports of each day by the age of their process in days. Each sum is made twice: with
+   * the lower and with the upper bound of each node's share of an installation.
+   */
   private static final String DAYS =
       """
     SELECT day,
@@ -55,20 +59,27 @@ final class NamelessNodes {
     GROUP BY 1
     """;
 
-  /** The probability q. */
+  /**
+   * The probability q of the class comment: that a restart and the old process's report both fall
+   * into a day's first 23 hours.
+   */
   private static final double IN_TIME = Math.pow(23.0 / 24, 2);
 
-  /** Parts of installations do not add up exactly. */
-  private static final double NONE = 1e-6;
+  /** The tolerance for comparing sums of fractions of installations. */
+  private static final double EPSILON = 1e-6;
 
   private static final int WEEK = 7;
 
   /**
-   * The age in days that a process started on Friday does not reach if it is replaced on Monday.
+   * The age in days from which a process counts as long-running. A process that is started on
+   * Friday and replaced on Monday does not reach it.
    */
   private static final int LONG_RUNNING = 4;
 
-  /** The reports of all processes, and of those in each of their first five days. */
+  /**
+   * The number of reports on one day: in total, and from processes in their first to fifth day of
+   * uptime.
+   */
   private record Ages(
       double all, double first, double second, double third, double fourth, double fifth) {
 
@@ -84,7 +95,10 @@ final class NamelessNodes {
           fifth + other.fifth);
     }
 
-    /** Returns the reports of the processes that had been up for so many whole days. */
+    /**
+     * Returns the number of reports from processes that had been up for the given number of whole
+     * days.
+     */
     double aged(int days) {
       return List.of(first, second, third, fourth, fifth).get(days);
     }
@@ -95,25 +109,33 @@ final class NamelessNodes {
   private final Map<LocalDate, Ages> days = new HashMap<>();
   private final Ages total;
 
-  /** The same nodes, with the least and with the most that each can be of an installation. */
-  record Bounds(NamelessNodes fewest, NamelessNodes most) {}
+  /**
+   * Two estimates for the same nodes, made with the lower and with the upper bound of each node's
+   * share of an installation.
+   */
+  record Bounds(NodesWithoutIds fewest, NodesWithoutIds most) {}
 
-  /** Reads the messages once for both. */
+  /**
+   * Reads the messages without lasting ids once, and makes both the lower and the upper estimate.
+   */
   static Bounds read(Messages messages) throws SQLException {
     var rows = messages.dailyUnlinked(AgesOfDay.class, messages.span(), DAYS);
     return new Bounds(
-        new NamelessNodes(rows, AgesOfDay::least), new NamelessNodes(rows, AgesOfDay::most));
+        new NodesWithoutIds(rows, AgesOfDay::least), new NodesWithoutIds(rows, AgesOfDay::most));
   }
 
-  private NamelessNodes(List<AgesOfDay> rows, Function<AgesOfDay, Ages> bound) {
+  private NodesWithoutIds(List<AgesOfDay> rows, Function<AgesOfDay, Ages> bound) {
     rows.forEach(row -> days.put(row.day(), bound.apply(row)));
     this.total = days.values().stream().reduce(Ages.NOBODY, Ages::plus);
   }
 
-  /** How many reported on a day. If nobody has ever been up for a day, nobody is a test. */
+  /**
+   * Returns the estimated number of installations that reported on a day. If no process has ever
+   * been up for a whole day, no installation is treated as short-lived.
+   */
   double on(LocalDate day, Population population) {
     var ages = days.get(day);
-    if (ages == null || days.size() == 1 || total.first() >= total.all() - NONE) {
+    if (ages == null || days.size() == 1 || total.first() >= total.all() - EPSILON) {
       return on(day);
     }
     var atLeast = Math.min(ages.all(), longRunning(day) + deployedOnWeekdays(day));
@@ -123,8 +145,9 @@ final class NamelessNodes {
   }
 
   /**
-   * Returns the servers whose process runs for longer than a weekend. Those that started on this
-   * day show on the next, and the week before stands in if that day is missing.
+   * Returns the number of servers on a day whose process runs for longer than a weekend. The
+   * processes that started on this day are recognized only on the next day. If that day is not
+   * stored, the week before is used instead.
    */
   private double longRunning(LocalDate day) {
     var known = days.containsKey(day.plusDays(1)) ? day : day.minusDays(WEEK);
@@ -135,7 +158,10 @@ final class NamelessNodes {
     return oldAndLongRunning(day) + Math.max(0, started);
   }
 
-  /** A process whose end is not known yet is taken to end like those of a week before. */
+  /**
+   * Returns the number of processes that had been up for a day and become long-running. If the
+   * later days are not stored yet, as many processes are assumed to end early as a week before.
+   */
   private double oldAndLongRunning(LocalDate day) {
     var ages = days.getOrDefault(day, Ages.NOBODY);
     var count = atLeastOn(day);
@@ -147,8 +173,8 @@ final class NamelessNodes {
   }
 
   /**
-   * Returns how many processes of one age on a day ended before they were long-running; empty if
-   * the days that would tell are missing.
+   * Returns how many of a day's processes of one age ended before they became long-running. The
+   * result is empty if the later days that would show it are not stored.
    */
   private OptionalDouble endingEarly(LocalDate day, int age) {
     var ages = days.get(day);
@@ -162,9 +188,9 @@ final class NamelessNodes {
   }
 
   /**
-   * Returns the servers that are redeployed except on weekends. Two weeks must both have shown
-   * them, if two are stored, so that a trial of a few days does not turn a week of tests into
-   * servers.
+   * Returns the number of servers that are redeployed on every day except weekends. If two weeks
+   * are stored, both must show these servers, so that a trial of a few days is not mistaken for
+   * them.
    */
   private double deployedOnWeekdays(LocalDate day) {
     var next = DaySpan.until(day.plusDays(WEEK - 1L), WEEK);
@@ -189,7 +215,10 @@ final class NamelessNodes {
         .orElse(0);
   }
 
-  /** The servers in use. Where the following days are missing, those before stand in for them. */
+  /**
+   * Returns the number of servers in real use, without test runs, by the formula in the class
+   * comment. If the following days are not stored, earlier days are used instead.
+   */
   private double inUse(LocalDate day, Ages ages) {
     var next = days.get(day.plusDays(1));
     var before = days.getOrDefault(day.minusDays(1), Ages.NOBODY);
@@ -211,8 +240,8 @@ final class NamelessNodes {
   }
 
   /**
-   * The servers that reported twice. Where the following days are missing, the mean of all days
-   * stands in for them.
+   * Returns the number of servers that reported twice on a day because they restarted. If the
+   * following days are not stored, the mean of all days is used instead.
    */
   private double twice(LocalDate day, Ages ages) {
     var daily = ages.second() - third(day.plusDays(1), ages.second(), total.second());
@@ -220,7 +249,10 @@ final class NamelessNodes {
     return IN_TIME * Math.min(ages.first(), Math.max(0, daily) + lasting / 2);
   }
 
-  /** How many of some processes reached their third day, which is this one. */
+  /**
+   * Returns how many of a group of processes reached their third day of uptime, which falls on
+   * {@code day}. If that day is not stored, the survival rate of all days is applied to the group.
+   */
   private double third(LocalDate day, double processes, double onAllDays) {
     var ages = days.get(day);
     return ages == null ? processes * share(total.third(), onAllDays) : ages.third();
@@ -230,15 +262,18 @@ final class NamelessNodes {
     return all == 0 ? 0 : Math.min(1, part / all);
   }
 
-  /** Those that had been up for a day. Any number of younger processes may have been one server. */
+  /**
+   * Returns a lower bound of a day's installations: the processes that had been up for a day. Any
+   * number of younger processes may have been restarts of a single server.
+   */
   double atLeastOn(LocalDate day) {
     var ages = days.getOrDefault(day, Ages.NOBODY);
     return ages.all() - ages.first();
   }
 
   /**
-   * The most that there can be: each start is a new installation, and so is each process that a day
-   * has more than the day before explains, as after an outage.
+   * Returns an upper bound of the installations in a span. Each start counts as a new installation.
+   * So does each older process beyond the number of the day before, as happens after an outage.
    */
   double atMostIn(DaySpan span) {
     var all = 0.0;

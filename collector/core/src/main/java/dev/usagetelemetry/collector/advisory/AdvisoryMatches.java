@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Matches the advisories of one product against a set of its versions. */
-public final class Findings {
+public final class AdvisoryMatches {
 
   private final VersionIndex index;
   private final List<Advisory> affecting = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class Findings {
   /**
    * Matches the product's advisories against {@code versions}, which are spelled as in messages.
    */
-  public Findings(Advisories advisories, String product, Collection<String> versions) {
+  public AdvisoryMatches(Advisories advisories, String product, Collection<String> versions) {
     index = new VersionIndex(versions);
     certain = index.placed();
     certain.andNot(index.touchedBy(advisories.unclear(product)));
@@ -59,10 +59,10 @@ public final class Findings {
    * Returns whether a version is affected, unaffected or unknown. The version must be among those
    * given to the constructor.
    */
-  public Verdict verdict(String version) {
+  public AffectedStatus verdict(String version) {
     if (certain.get(index.position(version))) {
-      return Verdict.UNAFFECTED;
+      return AffectedStatus.UNAFFECTED;
     }
-    return worst(version).isPresent() ? Verdict.AFFECTED : Verdict.UNKNOWN;
+    return worst(version).isPresent() ? AffectedStatus.AFFECTED : AffectedStatus.UNKNOWN;
   }
 }

@@ -9,16 +9,17 @@ import java.util.stream.IntStream;
  *
  * @param first the zero-based index of the chunk's first expression in the whole list
  */
-public record Expressions(int first, List<String> values) {
+public record ExpressionChunk(int first, List<String> values) {
 
   private static final int CHUNK_SIZE = 100;
 
   /** Splits a list into chunks that are small enough for one query each. */
-  public static List<Expressions> split(List<String> all) {
+  public static List<ExpressionChunk> split(List<String> all) {
     return IntStream.iterate(0, from -> from < all.size(), from -> from + CHUNK_SIZE)
         .mapToObj(
             from ->
-                new Expressions(from, all.subList(from, Math.min(all.size(), from + CHUNK_SIZE))))
+                new ExpressionChunk(
+                    from, all.subList(from, Math.min(all.size(), from + CHUNK_SIZE))))
         .toList();
   }
 
