@@ -1,4 +1,4 @@
-// The search of the table of services, and the rows that it finds as a CSV file.
+// Filters the table of services by the search field, and offers the matching rows as a CSV file.
 (function () {
   'use strict';
   var services = document.querySelector('.view[data-view=services]');
@@ -11,9 +11,9 @@
   var showAll = services.querySelector('.scroll button');
   // One line for each advisory. A row refers to its advisories by their places in this list.
   var advisories = Array.from(services.querySelector('template').content.children, plainText);
-  var rows = Array.from(services.querySelectorAll('tbody tr'), function (element) {
+  var rows = Array.from(services.querySelectorAll('tbody tr'), function (element, index) {
     var details = element.querySelector('details');
-    return { element: element, details: details, findings: findingsOf(details), text: plainText(element).toLowerCase() };
+    return { element: element, index: index, findings: findingsOf(details), text: plainText(element).toLowerCase() };
   });
   var found = rows;
 
@@ -30,17 +30,12 @@
     return findings.map(function (at) { return advisories[at]; });
   }
 
-  function advisoriesCell(row) {
-    if (!row.details) { return plainText(row.element.cells[1]); }
-    var checked = row.details.querySelector('p').lastChild;
-    return [plainText(row.details.firstElementChild)].concat(lines(row.findings), plainText(checked)).join(' ');
-  }
-
-  // In the order of the columns of the file.
-  function cells(row) {
-    var at = row.element.cells;
-    return [at[0], at[3].firstElementChild, at[3].lastElementChild, at[4], at[2]].map(plainText)
-      .concat(advisoriesCell(row), plainText(at[5].firstElementChild));
+  // Returns a row's cells in the order of COLUMNS.
+  function csvCells(data, row) {
+    var entry = data.rows[row.index];
+    var stack = data.stacks[entry.stack];
+    var advisoriesCell = [stack.advisories].concat(lines(row.findings), stack.checked).join(' ').trim();
+    return [entry.service, stack.product, stack.components, stack.java, stack.support, advisoriesCell, entry.lastDay];
   }
 
   function rowsWith(some, word) {
@@ -83,7 +78,8 @@
     toggle.target.querySelector('p span').textContent = lines(findingsOf(toggle.target)).join('\n') + '\n';
   }, true);
   services.querySelector('.controls').append(Charts.download('services.csv', 'text/csv', function () {
-    return Charts.csv(COLUMNS, found.map(cells));
+    var data = JSON.parse(document.getElementById('services.csv').textContent);
+    return Charts.csv(COLUMNS, found.map(function (row) { return csvCells(data, row); }));
   }));
   show(FIRST_ROWS);
   services.classList.add('ready');

@@ -18,22 +18,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills in the Mustache templates in the folder {@code page} of the resources. They escape every
- * text.
+ * Renders the Mustache templates in the resource folder {@code page}. Every inserted text is
+ * escaped for HTML.
  */
 final class Html {
 
   private static final List<String> STYLES =
       List.of("page.css", "product.css", "fleet.css", "print.css");
 
-  /** Every attribute in the templates has double quotes. */
+  /**
+   * Escapes text for HTML. Single quotes need no escaping, because every attribute in the templates
+   * uses double quotes.
+   */
   private static final Mustache.Escaper ESCAPER =
       Escapers.simple(
           new String[][] {{"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}});
 
   /**
-   * Lets a section skip an empty text. JMustache's own option {@code emptyStringIsFalse} calls
-   * {@code toString()} on the value of every section, which prints all figures behind a view.
+   * Makes a Mustache section treat an empty string as false. JMustache's own option {@code
+   * emptyStringIsFalse} is too slow, because it calls {@code toString()} on every section's value,
+   * which prints all figures behind a view.
    */
   private static final class EmptyTextIsFalse extends DefaultCollector {
 
@@ -45,18 +49,35 @@ final class Html {
 
   private Html() {}
 
-  /** A whole page. A name that the view lacks is an error, also in a section: it is mistyped. */
+  /**
+   * Renders a whole page from a template. A name that the view model lacks throws an exception,
+   * even in a section, because it must be a typing error.
+   */
   static String page(String template, Object view) {
     var style = STYLES.stream().map(Html::resource).collect(Collectors.joining());
     var html = new StringWriter();
     Mustache.compiler()
         .withEscaper(ESCAPER)
-        .withLoader(name -> new StringReader(resource(name)))
+        .withLoader(name -> new StringReader(template(name)))
         .strictSections(true)
         .withCollector(new EmptyTextIsFalse())
-        .compile(resource(template))
+        .compile(template(template))
         .execute(view, Map.of("style", style), html);
     return html.toString();
+  }
+
+  /**
+   * Reads a template. A backslash at the end of a line joins it with the next line, without that
+   * line's indentation. So a template can be laid out for reading without adding white space to the
+   * page.
+   */
+  private static String template(String name) {
+    return resource(name).replaceAll("\\\\\\R *", "");
+  }
+
+  /** Escapes JSON so that no text in it can close the script element that contains it. */
+  static String inScript(String json) {
+    return json.strip().replace("<", "\\u003c");
   }
 
   static String resource(String name) {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes the figures as one HTML file: charts, each with a description and its table. The file
- * contains the chart library, so that a reader's browser contacts no other host.
+ * Renders the figures as a single HTML file, with a description and a table for each chart. The
+ * file contains the chart library, so that a reader's browser contacts no other host.
  */
 public final class Page {
 
@@ -17,9 +17,9 @@ public final class Page {
       List.of("echarts.js", "charts.js", "page.js", "services.js");
 
   /**
-   * What {@code index.html} shows.
+   * The view model of {@code index.html}.
    *
-   * @param data JSON that cannot end the element which it stands in
+   * @param data the figures as JSON, escaped so that it cannot close its script element
    */
   record View(
       String title,
@@ -53,12 +53,15 @@ public final class Page {
 
   private Page() {}
 
-  /** The figures as data. */
+  /** Returns the figures as the content of figures.json. */
   public static String json(Figures figures) {
     return JsonMapper.shared().writeValueAsString(figures) + "\n";
   }
 
-  /** The scripts read the services from their table, and a second copy would double the page. */
+  /**
+   * Returns the figures without the services, for the JSON inside the page. The services are
+   * already in the page's table, and a second copy would double its size.
+   */
   private static Figures withoutServices(Figures all) {
     return new Figures(
         all.made(),
@@ -71,7 +74,7 @@ public final class Page {
         all.knowledge());
   }
 
-  /** The figures as a page. */
+  /** Returns the figures as a complete HTML page. */
   public static String html(Figures all) {
     var figures = PageCharts.of(all);
     var sections =
@@ -88,7 +91,7 @@ public final class Page {
             ServicesView.of(figures),
             AllProducts.of(figures),
             sections,
-            json(withoutServices(figures)).strip().replace("<", "\\u003c"),
+            Html.inScript(json(withoutServices(figures))),
             SCRIPTS.stream().map(Html::resource).toList()));
   }
 }

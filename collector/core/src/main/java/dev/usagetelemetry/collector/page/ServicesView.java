@@ -7,22 +7,25 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What {@code services.html} shows: whom to call.
+ * The view model of {@code services.html}, the table of an organization's own services.
  *
- * @param advisoryLines the {@link AdvisoryList} that the rows refer to
+ * @param advisoryLines the lines of the {@link AdvisoryList}, to which the rows refer by number
  */
 record ServicesView(
     Services all, Figures figures, List<ServiceRow> rows, List<String> advisoryLines) {
 
   /**
-   * A number at the top.
+   * A tile at the top, with the number of services that have one risk.
    *
-   * @param unchecked follows the number of those for which there is no answer
-   * @param isStale whether the download behind the number is, so that no all-clear is green
+   * @param unchecked the words after the number of services that could not be checked
+   * @param isStale whether the downloaded data is out of date, in which case good news is not shown
+   *     in green
    */
-  record Top(String id, Services.Answer answer, String words, String unchecked, boolean isStale) {
+  record Top(
+      String id, Services.RiskCounts answer, String words, String unchecked, boolean isStale) {
 
     String style() {
       if (answer.survey().isAllClear()) {
@@ -32,7 +35,7 @@ record ServicesView(
     }
   }
 
-  /** Returns null unless the fleet is one's own. */
+  /** Returns the view model, or null if the collector runs without {@code --own-fleet}. */
   static @Nullable ServicesView of(Figures figures) {
     var all = figures.services();
     if (all == null) {
@@ -59,6 +62,11 @@ record ServicesView(
     return download != null && download.isStale(figures.made()) ? download.day() : null;
   }
 
+  /** Returns the JSON from which the page's script writes the table as a CSV file. */
+  String csvData() {
+    return Html.inScript(JsonMapper.shared().writeValueAsString(ServicesCsvData.of(rows)));
+  }
+
   List<Top> tops() {
     var knowledge = figures.knowledge();
     return all.count().isZero()
@@ -79,8 +87,8 @@ record ServicesView(
   }
 
   /**
-   * What a search says if it finds nothing. It lists no parts, since a library that is checked in
-   * one service may run unchecked in another.
+   * Returns the warning that a search shows if it finds nothing. It names no libraries, because a
+   * library that is checked in one service may run unchecked in another.
    */
   String scope() {
     return rows.stream().allMatch(row -> row.checked().isEmpty())
