@@ -22,7 +22,7 @@ public final class RateLimiter {
   private static final long DAY = 24 * 60 * MINUTE;
 
   /**
-   * Bounds the memory: once a minute has this many addresses, further requests share one counter.
+   * Bounds the memory: once a minute has this many addresses, further addresses share one counter.
    */
   private static final int MAX_ADDRESSES = 200_000;
 
@@ -70,7 +70,8 @@ public final class RateLimiter {
   }
 
   private long name(String address, Map<Long, AtomicInteger> counts) {
-    return counts.size() < MAX_ADDRESSES ? digest(address) : 0L;
+    var digest = digest(address);
+    return counts.size() < MAX_ADDRESSES || counts.containsKey(digest) ? digest : 0L;
   }
 
   private Map<Long, AtomicInteger> counts() {

@@ -31,6 +31,17 @@ class RateLimiterTest {
   }
 
   @Test
+  void aFloodOfAddressesDoesNotLockOutAnAddressThatIsAlreadyCounted() {
+    var budget = new RateLimiter(2, clock);
+    assertThat(budget.allows("192.0.2.1")).isTrue();
+    for (var host = 0; host < 200_010; host++) {
+      budget.count("2001:db8::%x:%x".formatted(host >> 16, host & 0xffff));
+    }
+    assertThat(budget.allows("192.0.2.2")).isFalse();
+    assertThat(budget.allows("192.0.2.1")).isTrue();
+  }
+
+  @Test
   void aBudgetOfZeroIsUnlimited() {
     var budget = new RateLimiter(0, clock);
     for (var i = 0; i < 10_000; i++) {
