@@ -4,6 +4,7 @@ import static dev.usagetelemetry.collector.history.Depot.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.store.RefusedCounts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ class LossesOnThePageTest {
   }
 
   @Test
+  @ExpectedWarnings("has lost a value of store")
   void a_node_with_an_unlisted_word_stays_in_the_share_as_unknown() throws Exception {
     depot.start(depot.schema("1.0", FIRST));
     send(0, 60, "1.0", "'store':'Disk','size':1");
@@ -63,6 +65,7 @@ class LossesOnThePageTest {
 
   @Test
   @Tag("full")
+  @ExpectedWarnings(optional = "has lost a value of store")
   void a_few_unknown_values_are_no_group_of_their_own() throws Exception {
     depot.start(depot.schema("1.0", FIRST));
     send(0, 60, "1.0", "'store':'Disk','size':1");
@@ -133,6 +136,7 @@ class LossesOnThePageTest {
   }
 
   @Test
+  @ExpectedWarnings({"was skipped", "is a gap in the figures"})
   void a_file_that_is_cut_off_or_overwritten_is_a_named_gap_until_it_is_restored()
       throws Exception {
     depot.start(depot.schema("1.0", FIRST));

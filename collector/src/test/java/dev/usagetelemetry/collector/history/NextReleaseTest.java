@@ -4,6 +4,7 @@ import static dev.usagetelemetry.collector.history.Depot.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.cli.document.SchemaHistory;
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
@@ -66,6 +67,7 @@ class NextReleaseTest {
   }
 
   @Test
+  @ExpectedWarnings("has lost a token of commands")
   void a_token_that_came_before_its_schema_is_unknown_and_is_named_nowhere() throws Exception {
     depot.start(depot.schema("1.0", PUT));
     depot.post(0, message("2.0", 0, "'commands':{'Xml':5}"));
@@ -129,6 +131,7 @@ class NextReleaseTest {
   }
 
   @Test
+  @ExpectedWarnings("The kept schema")
   void a_schema_is_kept_once_and_a_damaged_one_does_not_stop_the_collector() throws Exception {
     var schema = depot.schema("1.0", PUT);
     depot.start(schema);
@@ -158,6 +161,7 @@ class NextReleaseTest {
   }
 
   @Test
+  @ExpectedWarnings("was not packed")
   void late_messages_do_not_replace_a_packed_day_that_cannot_be_read() throws Exception {
     depot.start(depot.schema("1.0", SECONDS));
     var packed = Files.writeString(folder.resolve("data/depot/2026-11-20.parquet"), "damaged");

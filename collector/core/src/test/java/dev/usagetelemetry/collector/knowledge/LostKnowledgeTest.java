@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.knowledge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.knowledge.Flaw.Kind;
 import dev.usagetelemetry.collector.knowledge.Shop.Outputs;
 import java.nio.file.Files;
@@ -81,11 +82,13 @@ class LostKnowledgeTest {
   }
 
   @Test
+  @ExpectedWarnings("was skipped")
   void a_damaged_day_that_holds_the_risks_clears_no_output() throws Exception {
     judge(Loss.THE_DAY_ON_WHICH_A_RISK_BEGAN, ONE_OF_EACH, 1);
   }
 
   @Test
+  @ExpectedWarnings("was skipped")
   void a_service_is_not_clear_while_a_damaged_day_may_hide_one_of_its_nodes() throws Exception {
     var shop = new Shop(folder);
     shop.isLost = Flaw.VULNERABLE_PRODUCT::equals;
@@ -100,6 +103,7 @@ class LostKnowledgeTest {
   }
 
   @Test
+  @ExpectedWarnings("was skipped")
   void a_service_that_has_reported_since_a_damaged_day_is_clear_but_the_fleet_is_not()
       throws Exception {
     var shop = new Shop(folder);
@@ -148,6 +152,7 @@ class LostKnowledgeTest {
   @Tag("full")
   @ParameterizedTest
   @EnumSource
+  @ExpectedWarnings(optional = "was skipped")
   void no_loss_turns_a_risk_into_good_news(Loss loss) throws Exception {
     judge(loss, ONE_OF_EACH, 1);
     for (var seed = 0; seed < FLEETS; seed++) {

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.HandTurnedClock;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -81,6 +82,7 @@ class CurrentPageTest {
   }
 
   @Test
+  @ExpectedWarnings("The page cannot be made")
   void aFailureIsToldAndTheNextReaderTriesAgain() {
     fails = true;
     var failed = page.json().toCompletableFuture();
@@ -134,6 +136,7 @@ class CurrentPageTest {
   }
 
   @Test
+  @ExpectedWarnings("The page cannot be made")
   void theLastPageStaysWhileNewOnesFailAndSaysSo() {
     page.html();
     work.remove().run();
