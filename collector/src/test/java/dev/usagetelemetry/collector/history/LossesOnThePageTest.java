@@ -194,7 +194,6 @@ class LossesOnThePageTest {
         .valueStream()
         .filter(chart -> chart.path("id").stringValue().equals(field))
         .flatMap(chart -> chart.path("rows").valueStream())
-        .filter(row -> row.get(1).isNumber())
         .collect(Collectors.toMap(row -> row.get(0).stringValue(), row -> row.get(1).intValue()));
   }
 }

@@ -55,6 +55,10 @@ public record Figures(
     this(made, threshold, fleet, products, inventory, List.of(), null, Knowledge.NONE);
   }
 
+  public Figures withProducts(List<ProductFigures> others) {
+    return new Figures(made, threshold, fleet, others, inventory, notes, services, knowledge);
+  }
+
   /**
    * The figures of one product. The components are keys of figures.json.
    *

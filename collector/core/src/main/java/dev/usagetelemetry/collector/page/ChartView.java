@@ -95,12 +95,14 @@ record ChartView(
    */
   boolean overlaps() {
     var total = base == null ? null : base.installations();
-    var sum =
-        chart.installations().stream()
-            .filter(Objects::nonNull)
-            .mapToLong(count -> count.number().longValue())
-            .sum();
-    return total != null && 100 * sum > 101 * total.number().longValue();
+    if (total == null) {
+      return false;
+    }
+    var counts = chart.installations().stream().filter(Objects::nonNull).toList();
+    var sum = counts.stream().mapToLong(count -> count.number().longValue()).sum();
+    var percent =
+        counts.stream().mapToLong(count -> count.wholePercentOf(total).number().longValue()).sum();
+    return sum > total.number().longValue() && percent > 101;
   }
 
   /** Returns the CSS class that sets the chart's width and layout. */

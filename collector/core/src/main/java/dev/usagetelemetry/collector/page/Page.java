@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.Comparator;
 import java.util.List;
@@ -53,9 +54,19 @@ public final class Page {
 
   private Page() {}
 
-  /** Returns the figures as the content of figures.json. */
+  /**
+   * Returns the figures as the content of figures.json. A bar without a number is left out, because
+   * released scripts rely on every bar having one.
+   */
   public static String json(Figures figures) {
-    return JsonMapper.shared().writeValueAsString(figures) + "\n";
+    var products =
+        figures.products().stream()
+            .map(
+                product ->
+                    product.withCharts(
+                        product.charts().stream().map(Chart::withoutHiddenBar).toList()))
+            .toList();
+    return JsonMapper.shared().writeValueAsString(figures.withProducts(products)) + "\n";
   }
 
   /**
@@ -91,7 +102,7 @@ public final class Page {
             ServicesView.of(figures),
             AllProducts.of(figures),
             sections,
-            Html.inScript(json(withoutServices(figures))),
+            Html.inScript(JsonMapper.shared().writeValueAsString(withoutServices(figures))),
             SCRIPTS.stream().map(Html::resource).toList()));
   }
 }

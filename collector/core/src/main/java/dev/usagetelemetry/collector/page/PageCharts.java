@@ -25,15 +25,7 @@ final class PageCharts {
 
   static Figures of(Figures all) {
     var products = all.products().stream().map(product -> of(product, all.threshold())).toList();
-    return new Figures(
-        all.made(),
-        all.threshold(),
-        all.fleet(),
-        products,
-        all.inventory(),
-        all.notes(),
-        all.services(),
-        all.knowledge());
+    return all.withProducts(products);
   }
 
   private static ProductFigures of(ProductFigures product, Threshold threshold) {

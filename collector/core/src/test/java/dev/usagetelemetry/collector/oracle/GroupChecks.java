@@ -48,24 +48,21 @@ final class GroupChecks {
     var isApproximate = isApproximate(chart);
     verdict.require(
         isApproximate || total(chart) == oracle.allNodes, "a rest beside the bars of", field);
+    if (hidesARest(chart)) {
+      // Without ids, a node is known to be only a part of an installation.
+      var rest = Oracle.group(field, "other", Oracle.labels(chart));
+      verdict.require(
+          active.group(Unit.INSTALLATIONS, rest, rest.negate()).least() < world.minGroup(),
+          "a bar is hidden without a cause",
+          field);
+    }
     for (var at = 0; at < rows.size(); at++) {
       var row = rows.get(at);
       var what = field + " " + row.get(0);
       var members = Oracle.group(field, row.get(0).asString(), Oracle.labels(chart));
       var nodes = active.bar(Unit.NODES, members);
       var installations = active.bar(Unit.INSTALLATIONS, members);
-      if (row.get(1).isNull()) {
-        // Without ids, a node is known to be only a part of an installation.
-        var least = active.group(Unit.INSTALLATIONS, members, members.negate()).least();
-        verdict.require(
-            isApproximate
-                && row.get(0).asString().equals("other")
-                && nodes.most() > 0
-                && least < world.minGroup(),
-            "a bar is hidden without a cause",
-            what);
-        continue;
-      }
+      verdict.require(row.get(1).isNumber(), "a bar without a number", what);
       verdict.within(what, row.get(1), nodes.widened(error(chart, row.get(0).asString())));
       if (isApproximate) {
         var atMost =
@@ -93,6 +90,14 @@ final class GroupChecks {
     }
   }
 
+  /** Returns whether some nodes may be in none of the bars of an approximate chart. */
+  private boolean hidesARest(JsonNode chart) {
+    var rest = Oracle.group(text(chart, "id"), "other", Oracle.labels(chart));
+    return isApproximate(chart)
+        && !Oracle.labels(chart).contains("other")
+        && active.bar(Unit.NODES, rest).most() > 0;
+  }
+
   /** Returns whether a chart tells its readers that not all its numbers are exact. */
   static boolean isApproximate(JsonNode chart) {
     return text(chart, "words").contains("approximate");
@@ -110,9 +115,8 @@ final class GroupChecks {
     var field = text(chart, "id");
     var hidden = Oracle.group(field, "other", Oracle.labels(chart));
     var both = Oracle.group(field, label, Oracle.labels(chart)).or(hidden);
-    var hasHidden = chart.path("rows").valueStream().anyMatch(each -> each.get(1).isNull());
     var blur =
-        hasHidden
+        hidesARest(chart)
             ? Math.max(active.bar(Unit.NODES, hidden).most(), halfAGroup(world.lately(7), both))
             : 0;
     return blur

@@ -46,10 +46,10 @@ class PicturesTest {
 
     var shown = publish(world.after(2, true, PUBLIC));
 
-    assertThat(Oracle.labels(chart(shown, "version"))).containsExactly(FIXED, "other");
-    assertThat(Oracle.labels(chart(shown, "environment.javaVersion")))
-        .containsExactly("17", "other");
-    assertThat(Oracle.labels(chart(shown, "queues.count"))).containsExactly("2 to 4", "other");
+    assertThat(Oracle.labels(chart(shown, "version"))).containsExactly(FIXED);
+    assertThat(Oracle.labels(chart(shown, "environment.javaVersion"))).containsExactly("17");
+    assertThat(Oracle.labels(chart(shown, "queues.count"))).containsExactly("2 to 4");
+    assertThat(shown.page()).as("the page names the rest").contains("[\"other\",null,null");
   }
 
   @Test

@@ -364,9 +364,12 @@ final class Judge {
     return chart(chart).path("words").asString("").contains("approximate");
   }
 
-  /** Returns whether a chart has a bar without a number. */
+  /** Returns whether some nodes are in none of the bars of a chart. */
   boolean hidesABar(String chart) {
-    return chart(chart).path("rows").valueStream().anyMatch(row -> row.get(1).isNull());
+    var bars = bars(chart).keySet();
+    return !bars.isEmpty()
+        && !bars.contains("other")
+        && nodes(isCharted.and(among(chart, "other", bars))) > 0;
   }
 
   /**

@@ -85,6 +85,28 @@ public record Chart(
     return new Chart(id, title, words, kind, columns, rows, numbers, labels);
   }
 
+  /** Returns a copy of a bar chart without the bar "other" if that bar is too small for a number. */
+  public Chart withoutHiddenBar() {
+    var shown =
+        IntStream.range(0, rows.size())
+            .filter(at -> kind != Kind.BARS || rows.get(at).figure(1) != null)
+            .boxed()
+            .toList();
+    return new Chart(
+        id,
+        title,
+        words,
+        kind,
+        columns,
+        select(rows, shown),
+        select(installations, shown),
+        select(labels, shown));
+  }
+
+  private static <T extends @Nullable Object> List<T> select(List<T> list, List<Integer> indexes) {
+    return list.isEmpty() ? list : indexes.stream().map(list::get).toList();
+  }
+
   public Chart withLabels(List<String> ofRows) {
     var isSame = ofRows.equals(rows.stream().map(Row::name).toList());
     return new Chart(
