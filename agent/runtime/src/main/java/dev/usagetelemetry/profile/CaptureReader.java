@@ -24,14 +24,14 @@ final class CaptureReader {
   static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
   /**
-   * Keeps profiles short, since premain reads an operator's profiles before the host application
-   * starts.
+   * The most hooks in a profile. Premain reads an operator's profiles, which delays the host
+   * application's start.
    */
   private static final int MAX_HOOKS = 200;
 
   /**
-   * The most hooked methods with their own token, as a generated list has them. Each is woven while
-   * the server loads its class.
+   * The most hooked methods that a profile's counters may count separately, each under its own
+   * token (name). Each is instrumented while the server loads its class.
    */
   private static final int MAX_LISTED_PLACES = 5000;
 

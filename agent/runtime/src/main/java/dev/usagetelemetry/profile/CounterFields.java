@@ -18,15 +18,16 @@ import java.util.stream.Stream;
 final class CounterFields {
 
   /**
-   * Whether each counter or {@code let} is a state, a count of uses or a peak; empty for a {@code
-   * let} that mixes these.
+   * Whether each counter or {@code let} (named expression) is a current state, a count of uses or a
+   * peak; empty for a {@code let} that mixes these.
    */
   private final Map<String, Optional<Span>> byName = new HashMap<>();
 
   private final List<Hook> counting;
 
   /**
-   * Classifies the counters and lets of a profile.
+   * Classifies each counter and {@code let} (named expression) of a profile as a state, a count of
+   * uses or a peak.
    *
    * @param lets in dependency order: each uses only the lets before it
    */
@@ -39,8 +40,8 @@ final class CounterFields {
   }
 
   /**
-   * Returns whether a field is a state, a count of uses or a peak, and refuses a mixture. A flag or
-   * a token is always a state, and may compare a counter with anything.
+   * Returns whether a field's numbers are a current state, a count of uses or a peak, and refuses a
+   * mixture. A field without numbers, such as a flag, is always a state.
    *
    * @param at the JSON value that an error points to
    */
@@ -73,7 +74,10 @@ final class CounterFields {
     return span;
   }
 
-  /** Returns the tokens of the hooked methods of the counters that these expressions name. */
+  /**
+   * Returns the tokens (names in the message) that the profile gives to the hooked methods of the
+   * counters which these expressions name.
+   */
   List<String> labelsOf(List<Expr> expressions) {
     return expressions.stream()
         .flatMap(this::hooksOf)

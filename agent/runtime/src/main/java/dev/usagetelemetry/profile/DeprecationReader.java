@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the key {@code deprecated} of a field: one mark for the whole field, or one for each
- * deprecated token.
+ * Reads the key {@code deprecated} of a profile's field, which deprecates either the whole field or
+ * some of its tokens (listed values).
  */
 final class DeprecationReader {
 
@@ -22,7 +22,7 @@ final class DeprecationReader {
     if (!(json instanceof Jsonc.Obj object)) {
       throw json.error("\"deprecated\" is an object, such as {} or { \"removal\": \"5.0\" }");
     }
-    // If any value is an object, the keys are tokens, each with its own mark.
+    // If any value is an object, each key names one deprecated token (a listed value) of the field.
     var namesTokens = object.members().values().stream().anyMatch(Jsonc.Obj.class::isInstance);
     if (kind instanceof FieldKind.Token token) {
       if (!namesTokens) {

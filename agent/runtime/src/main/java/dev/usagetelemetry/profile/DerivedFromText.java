@@ -25,8 +25,8 @@ public final class DerivedFromText {
   private final Map<String, List<Expr>> lets;
 
   /**
-   * The calls that compute something from a text. Compared by identity, since the first {@code
-   * hashCode} of a record loads classes.
+   * The calls that compute something from a text of the server. Compared by identity, since the
+   * first {@code hashCode} of a record loads classes.
    */
   private final Set<Expr.Call> calls =
       Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -40,9 +40,9 @@ public final class DerivedFromText {
   }
 
   /**
-   * Returns whether an expression's value depends on a noted call, or on a number or a substring
-   * that was taken from an environment variable. The environment holds secrets that the server
-   * itself never reads, so a profile may do less with it than with the server's own texts.
+   * Returns whether an expression's value depends on a call that received a text of the server (see
+   * {@link #note}), or on a number or a substring that was taken from an environment variable. Such
+   * a value could reveal the text.
    */
   public boolean isDerived(Expr expr) {
     return contributes(this::derives, expr, new HashSet<>());

@@ -55,7 +55,8 @@ final class ExprParser {
   /**
    * Parses the text of one expression.
    *
-   * @param names the captures and lets that an expression may start with
+   * @param names the names of the profile's captured objects and named expressions, which the
+   * expression may use
    */
   static Expr parse(String text, Set<String> names) throws ProfileException {
     if (text.length() > MAX_LENGTH) {

@@ -9,8 +9,8 @@ final class FactReader {
   private FactReader() {}
 
   /**
-   * Returns the facts that a profile asks for, each once and in the order of {@link Fact}, which is
-   * their order in the message.
+   * Returns the optional facts about the machine that a profile asks for, each once and in the
+   * order of {@link Fact}, which is their order in the message.
    */
   static List<Fact> read(Jsonc json) throws ProfileException {
     var valid = new ArrayList<String>();

@@ -108,8 +108,8 @@ final class FieldReader {
   }
 
   /**
-   * Returns whether a JSON object is a field and not a section. A section contains only objects,
-   * which are its fields.
+   * Returns whether a JSON object in a profile's message describes one field, and not a section (a
+   * group of fields).
    */
   private static boolean isField(Jsonc json) throws ProfileException {
     for (var member : Keys.object(json).entrySet()) {
@@ -125,8 +125,8 @@ final class FieldReader {
   }
 
   /**
-   * Refuses an expression that lacks a type. A text that does not look like an expression is left
-   * to be reported as a mistyped key.
+   * Refuses a text that looks like an expression (it contains a dot) but has no type, unless its
+   * key resembles a type. Other texts are left to be reported as mistyped keys.
    */
   private static void requireNoBareExpression(String key, Jsonc.Str text) throws ProfileException {
     if (text.text().indexOf('.') > 0 && NearestKey.find(key, KINDS) == null) {

@@ -21,8 +21,8 @@ public final class HookPhrase {
   private static final String COMPLETES = "return completes";
 
   /**
-   * The only JDK classes that a profile may hook, to detect a server without a profile. Hooking
-   * them is cheap: few programs listen on a port, and seldom.
+   * The only JDK classes that a profile may hook. They show that an unknown server listens on a
+   * port, and hooking them is cheap, since programs seldom begin to listen.
    */
   private static final Set<String> LISTENERS =
       Set.of(
@@ -33,9 +33,9 @@ public final class HookPhrase {
   private HookPhrase() {}
 
   /**
-   * Where a hook is placed.
+   * The method and the point in it where a hook is placed.
    *
-   * @param parameters the parameter part of a descriptor, empty for any
+   * @param parameters the parameter part of a JVM method descriptor; empty to match every overload
    */
   record Place(Point point, String className, String method, String parameters) {}
 
@@ -208,8 +208,9 @@ public final class HookPhrase {
   }
 
   /**
-   * Validates the name of a hooked class. Refuses JDK classes, since every program runs their
-   * methods and a hook in some of them kills the JVM.
+   * Validates the name of a hooked class. Refuses the agent's entry classes, and JDK classes other
+   * than server sockets: every program runs their methods, and a hook in some of them kills the
+   * JVM.
    */
   private static String serversClass(Jsonc.Str phrase, String name) throws ProfileException {
     if (JdkReaders.isJdk(name) && !LISTENERS.contains(name)) {

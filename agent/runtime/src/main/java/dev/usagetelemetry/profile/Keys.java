@@ -72,7 +72,9 @@ final class Keys {
     throw json.error("expected a string");
   }
 
-  /** Returns a single string or an array of strings as a list, or an empty list for null. */
+  /**
+   * Returns a single string or a non-empty array of strings as a list, or an empty list for null.
+   */
   static List<Jsonc.Str> strings(@Nullable Jsonc json) throws ProfileException {
     if (json == null) {
       return List.of();

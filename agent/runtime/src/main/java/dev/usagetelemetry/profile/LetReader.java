@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class LetReader {
 
   /**
-   * Keeps profiles short, since premain reads an operator's profiles before the host application
-   * starts.
+   * The most named expressions in a profile. Premain reads an operator's profiles, which delays the
+   * host application's start.
    */
   private static final int MAX_LETS = 200;
 
@@ -26,7 +26,7 @@ final class LetReader {
   private final FieldReader parser;
   private final Map<String, List<Expr>> ordered = new LinkedHashMap<>();
 
-  /** The chain of lets whose dependencies are being read, to detect cycles. */
+  /** The chain of lets (named expressions) whose dependencies are being read, to detect cycles. */
   private final List<String> waiting = new ArrayList<>();
 
   private LetReader(Map<String, Jsonc> written, FieldReader parser) {
@@ -35,9 +35,9 @@ final class LetReader {
   }
 
   /**
-   * Parses the lets, and orders each after the lets that it uses.
+   * Parses the lets (named expressions), and orders each after the lets that it uses.
    *
-   * @param names the names of the captures; the names of the lets are added
+   * @param names the names of the profile's captures; the names of the lets are added
    */
   static Map<String, List<Expr>> read(@Nullable Jsonc json, Set<String> names)
       throws ProfileException {

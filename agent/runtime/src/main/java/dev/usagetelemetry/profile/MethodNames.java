@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  */
 public final class MethodNames {
 
-  /** Verbs that indicate a side effect, whatever follows them in a method's name. */
+  /**
+   * Verbs that indicate a side effect as the first word of a method's name, and usually as a later
+   * word too.
+   */
   private static final Set<String> ACTION_VERBS =
       words(
           "abort acquire add advance amend append await bounce cancel check checkout clear compare"
@@ -50,8 +53,8 @@ public final class MethodNames {
           "all any async class dead down everything gc idle it join later next now one stream up value");
 
   /**
-   * Verbs that indicate a side effect at the end of a method's name, whatever comes before: {@code
-   * autoFlush}.
+   * Verbs that indicate a side effect as the last word of a method's name, as in {@code autoFlush},
+   * unless the name begins like a getter.
    */
   private static final Set<String> FINAL_ACTION_VERBS =
       words("acquire close drop evict finish flush reset stop");

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suggests a valid key for a mistyped one: the key with the fewest different letters, in any case.
+ * Suggests a valid key for a mistyped one: the key with the smallest edit distance, ignoring case.
  */
 public final class NearestKey {
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the {@code let}s that use {@code it}. In a filter, such a {@code let} is evaluated for each
- * element. All others are evaluated once per report.
+ * Finds the {@code let}s (named expressions of a profile) that use {@code it}, the current element
+ * of a filter. They are evaluated for each element, and the others once per report.
  */
 public final class PerElementLets {
 

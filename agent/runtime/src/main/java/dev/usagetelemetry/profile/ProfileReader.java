@@ -73,7 +73,7 @@ public final class ProfileReader {
   /**
    * Reads a built-in profile without its message, for a server's start that only needs the
    * telemetry switch or the pseudonym key. A profile with counters is read whole, since its message
-   * says by which texts they count.
+   * lists the texts that they count separately.
    */
   public static Profile readBuiltInWithoutMessage(String text) throws IOException {
     try {

@@ -14,7 +14,10 @@ public final class ShownText {
 
   private ShownText() {}
 
-  /** Returns why a text cannot be shown, in words that follow its name; null if it can be shown. */
+  /**
+   * Returns why a text cannot be shown, such as "contains a control character"; null if it can be
+   * shown.
+   */
   public static @Nullable String fault(String text) {
     return text.length() > MAX_LENGTH
         ? "is longer than " + MAX_LENGTH + " characters"

@@ -13,11 +13,11 @@ final class VocabularyReader {
   private VocabularyReader() {}
 
   /**
-   * Reads the tokens of one field.
+   * Reads the tokens of one field: the fixed list of words that it may send.
    *
    * @param keys the field's keys, of which {@code of} and {@code else} are used
    * @param source the value of the key that names the type: expressions, or conditions with their
-   *     tokens
+   * tokens
    * @param states whether to accept only the node states that all profiles share
    */
   static Vocabulary read(Keys keys, Jsonc source, boolean states) throws ProfileException {
@@ -35,8 +35,8 @@ final class VocabularyReader {
   }
 
   /**
-   * Returns the tokens of a counter's hooked methods as the vocabulary of a tally that lists no
-   * tokens itself.
+   * Returns the words that a tally (a count per word) may send if it has no {@code of} list: the
+   * labels of its counter's hooked methods, and its {@code else} word.
    */
   static Vocabulary ofPlaces(Keys keys, List<String> labels) throws ProfileException {
     var tokens = new LinkedHashMap<String, String>();

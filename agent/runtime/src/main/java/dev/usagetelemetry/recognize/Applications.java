@@ -40,7 +40,10 @@ public final class Applications {
     return all;
   }
 
-  /** Returns whether an application has started although no configuration was ever captured. */
+  /**
+   * Returns whether a framework is running although none of its hooks has ever captured an
+   * application's configuration.
+   */
   public static boolean runsWithoutCapturedConfiguration(Server framework) {
     var isUnseen = framework.isRunning();
     for (var hook : framework.configurationHooks()) {
@@ -50,9 +53,8 @@ public final class Applications {
   }
 
   /**
-   * Returns whether another hook can capture the same configuration as a hook that was not placed.
-   * That hook itself does not count, although it may be in place in another application's copy of
-   * the class.
+   * Returns whether a hook whose method is missing has a substitute: another hook for the same
+   * configuration that has not missed its method in any loaded copy of its class.
    */
   private static boolean hasAlternative(Hook hook, Server framework) {
     for (var other : framework.configurationHooks()) {

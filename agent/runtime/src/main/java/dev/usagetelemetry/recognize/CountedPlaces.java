@@ -23,8 +23,8 @@ public final class CountedPlaces {
   }
 
   /**
-   * Returns whether the hooks of a counter are in place, or would be if the server loaded their
-   * class. A peak needs both the hook that increments and the hook that decrements.
+   * Returns whether a counter has a hook that is in place, or would be if the server loaded its
+   * class. A counter of a peak needs both a hook that increments and a hook that decrements.
    */
   public boolean exist(String capture) {
     var byEffect =

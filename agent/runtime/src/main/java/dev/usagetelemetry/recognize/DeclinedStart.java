@@ -34,7 +34,7 @@ public final class DeclinedStart {
     return nanos;
   }
 
-  /** Returns whether the calling thread is still inside the hooked method. */
+  /** Returns whether the thread that called the hooked method is still inside it. */
   boolean goesOn() {
     var caller = thread.get();
     for (var frame : caller == null ? new StackTraceElement[0] : caller.getStackTrace()) {

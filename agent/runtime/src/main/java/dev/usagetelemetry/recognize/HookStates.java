@@ -36,7 +36,8 @@ public final class HookStates {
   }
 
   /**
-   * Returns the captures for which no hook fits this version of the server, each with the reason.
+   * Returns the captures (objects that a profile takes from the server) with a hook that does not
+   * fit this version and no hook in place. Maps "capture NAME" to the reason.
    */
   public Map<String, String> missingCaptures() {
     var missing = new TreeMap<String, String>();

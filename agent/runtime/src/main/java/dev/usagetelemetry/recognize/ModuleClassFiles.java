@@ -41,8 +41,8 @@ final class ModuleClassFiles {
   }
 
   /**
-   * Returns the class file, or null if no class loader of a loaded class in a related package has
-   * it.
+   * Returns the class file, or null if it is not found. Searches the class loaders of the loaded
+   * classes that are in a related package or that the profile hooks.
    */
   byte @Nullable [] find(String className) {
     if (loaded == null) {
@@ -62,8 +62,9 @@ final class ModuleClassFiles {
   }
 
   /**
-   * Returns whether a loaded class may belong to the wanted class's module: it is in the same
-   * package, a parent package or a sibling package, or the profile hooks it.
+   * Returns whether a loaded class may belong to the wanted class's module: its package is the
+   * same, above or below, or a sibling under a parent of at least three segments, or the profile
+   * hooks the class.
    */
   private boolean isNear(String name, String wanted) {
     var own = packageOf(wanted);

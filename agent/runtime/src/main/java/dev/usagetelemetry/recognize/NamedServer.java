@@ -54,17 +54,17 @@ public final class NamedServer {
       """;
 
   /**
-   * The ids of the containers that a server named in the settings outranks. Releases without these
-   * profiles sent the named server's own version, which must not turn into the version of its
-   * library.
+   * The profile ids of libraries that a server named by the setting {@code product} takes
+   * precedence over. Before these profiles existed, such a server sent its own version, which must
+   * not turn into its library's.
    */
   private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
 
   private NamedServer() {}
 
   /**
-   * Returns the generated profile for the server that the setting {@code product} names, if there
-   * is one.
+   * Returns the generated profile for the server that the setting {@code product} names. Empty
+   * without that setting, and in a vendor's jar that is built for specific profiles.
    */
   public static Optional<Profile> of(Settings settings) throws IOException {
     if (settings.product().isEmpty() || !settings.brandedFor().isEmpty()) {
@@ -110,8 +110,8 @@ public final class NamedServer {
   }
 
   /**
-   * Returns the version in the manifest of the jar that {@code java -jar} runs, in which case the
-   * class path is only that jar; otherwise null.
+   * Returns the version in the manifest of the only jar on the class path, as with {@code java
+   * -jar}. Returns null for any other class path, and if the jar has no usable version.
    */
   private static @Nullable String ofTheMainJar() {
     var classPath = System.getProperty("java.class.path", "");

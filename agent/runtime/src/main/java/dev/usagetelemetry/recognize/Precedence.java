@@ -34,10 +34,16 @@ public final class Precedence {
   /** How long a server that has started waits for a higher-ranking server, in nanoseconds. */
   private static final long GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
 
-  /** How long a container such as Netty waits if no class of a higher-ranking server is loaded. */
+  /**
+   * The nanoseconds for which a library such as Netty, on which other containers are built, waits
+   * for a higher-ranking server if no class of one is loaded.
+   */
   private static final long FOUNDATION_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
 
-  /** How long a server that is only a guess waits if classes of a higher-ranking one are loaded. */
+  /**
+   * The nanoseconds for which an unknown server, or a library such as Netty, waits for a
+   * higher-ranking server whose classes are loaded.
+   */
   private static final long GUESS_GRACE_PERIOD = Duration.ofMinutes(10).toNanos();
 
   /**
@@ -114,7 +120,8 @@ public final class Precedence {
     while (true) {
       var best = bestStartedServer();
       if (previousGuess != null && previousGuess != best) {
-        // The previous best server was only a guess, so its successor gets a full grace period.
+        // The previous best server was only a guess (an unknown server, or a library such as
+        // Netty), so its successor gets a full grace period.
         waitingSince = Ticker.NEVER;
       }
       previousGuess = best != null && isGuess(header(best)) ? best : null;
@@ -130,8 +137,9 @@ public final class Precedence {
   }
 
   /**
-   * Returns the highest-ranking server that has started and may report, or null. In a worker
-   * process, a framework whose application has no port counts as started too.
+   * Returns the highest-ranking server that has started and may report, or null. If the process is
+   * a worker (a labeled service without a port), a framework's application without a port counts as
+   * started too.
    */
   private @Nullable Server bestStartedServer() throws IOException {
     var best = candidate();
@@ -177,8 +185,8 @@ public final class Precedence {
   }
 
   /**
-   * Accepts the start of a framework whose application has no port, so that a worker process that
-   * runs inside a framework reports as that framework.
+   * Accepts the start of a framework whose application has no port, so that a service without a
+   * port reports as the framework that it runs in.
    */
   private void acceptPortlessFrameworks() throws IOException {
     for (var server : servers.values()) {
@@ -215,7 +223,7 @@ public final class Precedence {
 
   /**
    * Returns the highest-ranking server that has started, or else the highest whose classes are
-   * loaded; null if there is none.
+   * loaded; null if there is none. Servers that may not report are ignored.
    */
   public @Nullable Server highestKnown() throws IOException {
     var started = highest(true);
@@ -289,8 +297,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns how many nanoseconds to wait for a server that outranks this one. A server that is only
-   * a guess waits even if no class of a higher server is loaded.
+   * Returns how many nanoseconds to wait for a server that outranks this one. Only an unknown
+   * server and a library such as Netty wait even if no class of a higher-ranking server is loaded.
    */
   private long gracePeriod(ProfileHeader started) throws IOException {
     var seen = highest(false);
@@ -309,8 +317,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns whether one server takes precedence over the other. If their profiles do not decide
-   * that, a server that is only a guess loses.
+   * Returns whether the first server takes precedence over the second. If their profiles do not
+   * decide that, an unknown server or a library such as Netty loses to any other server.
    */
   private boolean outranks(ProfileHeader one, ProfileHeader other) throws IOException {
     if (isNamedBesideCustom(one, other) || isNamedBesideCustom(other, one)) {
@@ -320,9 +328,9 @@ public final class Precedence {
   }
 
   /**
-   * Returns whether the first server is the one named in the settings and the second has an
-   * operator's profile. Only the ranks count then, since the named server's parts mean built-in
-   * profiles, and not an operator's profiles with the same ids.
+   * Returns whether the first server is the one that the setting {@code product} names, and the
+   * second has a profile that is not built in. The named server outranks some built-in profiles by
+   * id, which must not affect an operator's profiles with those ids.
    */
   private boolean isNamedBesideCustom(ProfileHeader named, ProfileHeader other) {
     return named.id().equals(NamedServer.ID) && profiles.customIds().contains(other.id());

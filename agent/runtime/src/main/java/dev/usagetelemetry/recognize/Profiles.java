@@ -56,9 +56,9 @@ public final class Profiles {
   }
 
   /**
-   * Reads the index and the operator's profiles.
+   * Reads the index of the built-in profiles' hooks, and the operator's profiles.
    *
-   * @param given files, or folders in which every {@code .json} is read
+   * @param given files, or folders whose {@code .json} and {@code .jsonc} files are read
    */
   public static Profiles read(List<File> given) throws IOException, BadSetting {
     return read(given, Optional.empty(), Optional.empty());
@@ -117,14 +117,17 @@ public final class Profiles {
     return index;
   }
 
-  /** Returns the ids of the operator's profiles, and of a server that only the settings name. */
+  /**
+   * Returns the ids of the profiles that are not built in: the operator's, and the one that is
+   * generated for the setting {@code product}.
+   */
   public Set<String> customIds() {
     return operators.keySet();
   }
 
   /**
-   * Returns the header of the profile with this id. The build has written the headers of built-in
-   * profiles, so that the agent need not read a profile for it, unless a vendor has replaced it.
+   * Returns the header (name, rank and the like) of the profile with this id. For a built-in
+   * profile, it usually comes from an index, which saves parsing the profile.
    *
    * @throws IOException when there is no such profile
    */
@@ -160,8 +163,8 @@ public final class Profiles {
   }
 
   /**
-   * Returns whether a built-in container, even a replaced one, lists this profile as its part.
-   * Netty is such a foundation of other containers.
+   * Returns whether a built-in container's profile lists this profile as one of its parts, as they
+   * list Netty. An operator's replacement of the container's profile does not change that.
    */
   boolean isFoundation(String id) throws IOException {
     for (var header : operators.isEmpty() ? known() : builtInHeaders()) {
@@ -218,7 +221,10 @@ public final class Profiles {
     return ids;
   }
 
-  /** Returns the profiles that may add sections to another product's message. */
+  /**
+   * Returns the profiles of components: libraries that may add sections to the message of the
+   * product that they run in.
+   */
   public List<Profile> components() throws IOException {
     var byId = new TreeMap<String, Profile>();
     for (var id : ProfileHeaderLine.components(text(HEADERS))) {

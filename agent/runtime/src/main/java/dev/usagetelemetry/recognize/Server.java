@@ -28,7 +28,10 @@ public final class Server {
   /** The hooks that were woven into their method. */
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
 
-  /** The hooks whose class is loaded, but lacks their method. */
+  /**
+   * The hooks whose class is loaded, but that could not be placed, usually because the class lacks
+   * their method.
+   */
   private final List<Hook> missed = new CopyOnWriteArrayList<>();
 
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
@@ -135,16 +138,16 @@ public final class Server {
   }
 
   /**
-   * Returns whether a hook can ever count. A hook with {@code after} is in a shared library, and
-   * counts only if the hook that must precede it is in place too.
+   * Returns whether a hook's calls can ever be accepted. That is false only if the hook must come
+   * {@code after} another hook that is not in place.
    */
   boolean couldBeDue(Hook hook) {
     return hook.requiredSlot().isEmpty() || haveSlot(placed, hook.requiredSlot());
   }
 
   /**
-   * Returns false once all the ports that made this process a server are closed again. A worker
-   * needs no port.
+   * Returns whether the server has signaled a start and, if its hook tracks listening sockets, one
+   * of them is still open. Always true for a labeled service without a port.
    */
   boolean stillServes() {
     for (var hook : fired) {
@@ -186,7 +189,10 @@ public final class Server {
     return true;
   }
 
-  /** Returns whether a hook counts yet: the hook that must fire before it, if any, has fired. */
+  /**
+   * Returns whether a hook's calls are accepted yet: the hook that must fire before it, if any, has
+   * fired.
+   */
   public boolean isDue(Hook hook) {
     return !lacksOneBefore(hook);
   }
@@ -275,8 +281,8 @@ public final class Server {
   }
 
   /**
-   * Returns the threads that loaded the server's first class or signaled its start, unless they
-   * were garbage collected.
+   * Returns the threads that loaded the server's first hooked class or signaled its first start,
+   * unless they were garbage collected.
    */
   List<Thread> threads() {
     var threads = new ArrayList<Thread>(2);
@@ -313,8 +319,8 @@ public final class Server {
 
   /**
    * Records that the hook for the server's start has fired. After a stop, this is a restart within
-   * the JVM. While the server runs, it has only created one of its parts again, as ZooKeeper does
-   * after each election, so nothing changes.
+   * the JVM. While the server runs, nothing changes: it has only created one of its parts again, as
+   * ZooKeeper does after each election.
    */
   public void started() {
     started(System.nanoTime());

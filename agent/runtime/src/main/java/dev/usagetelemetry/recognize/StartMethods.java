@@ -33,7 +33,8 @@ final class StartMethods {
    * Returns whether this version of the product has none of the methods that would signal its
    * start.
    *
-   * @param isAlone whether no known server reports, so that the product is not just a library
+   * @param isAlone whether no known server reports in this JVM; only then does a missing class
+   * count, besides a missing method
    */
   boolean areMissing(boolean isAlone, String mainClass) {
     var hasLoadedCode = server != null && server.hasLoadedCode();
@@ -45,8 +46,9 @@ final class StartMethods {
   }
 
   /**
-   * Returns whether the main class is from the same project as a class that signals the start. A
-   * product may claim code that also runs without it, as Pulsar claims BookKeeper's.
+   * Returns whether the main class is from the same project (package prefix) as a class that
+   * signals the start. A product's profile may list code that also runs without it, as Pulsar's
+   * lists BookKeeper.
    */
   private boolean isOfOneProject(String mainClass) {
     var names = mainClass.startsWith(APACHE) ? APACHE.length() : 0;

@@ -30,12 +30,12 @@ public final class UnfollowedVersions {
   }
 
   /**
-   * Returns the names of the products in this JVM whose version the agent cannot detect the start
-   * of.
+   * Returns the names of the products in this JVM whose start the agent cannot detect in their
+   * version.
    *
-   * @param reporting the server that reports, if any. Inside a product, another product is only a
-   *     library and is not listed. Inside a framework or a container it may be a library too, and
-   *     is listed only if the class of its start is loaded
+   * @param reporting the server that reports, or null. If it is a product, the result is empty,
+   * since other products are its libraries. If it is a framework or a container, a product is
+   * listed only if the class that would signal its start is loaded
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();

@@ -56,7 +56,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
   }
 
   /**
-   * Returns a field's value, rounded for a coarse message; null if coarse messages leave it out.
+   * Returns a field's value as it is sent with reduced precision: numbers rounded, versions
+   * shortened. Returns null if it is left out, as a commit id is.
    */
   static @Nullable MessagePart of(String key, MessagePart part) {
     return part.accept(new Coarse(key)).orElse(null);
@@ -156,7 +157,7 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     return Long.numberOfTrailingZeros(bit) % 2 == 0 ? bit : bit >> 1;
   }
 
-  /** Rounds down to one of 0, 1, 2, 5, 10, 20, 50, ... */
+  /** Rounds down to one of 0, 1, 2, 5, 10, 20, 50 and so on. A negative number gives 0. */
   static long roundDown(long count) {
     if (count <= 0) {
       return 0;
@@ -179,7 +180,7 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   /**
    * Shortens a version to its first numbers, and appends {@code +build} unless the exact version is
-   * a release, so that a preview does not pass for the release.
+   * a release, so that a preview does not pass for the release. Empty for a commit id.
    */
   private static Optional<Value.Version> releaseOrBuild(Value.Version exact) {
     var isRelease =

@@ -30,8 +30,8 @@ public record CommonField(String key, FieldType type, Precision upTo) {
   public static final String ENVIRONMENT = "environment.";
 
   /**
-   * The key of the receipt, a random id for each message that is sent if a vendor or an operator
-   * turns it on.
+   * The key of the receipt: a new random id in each message, present only if a vendor or an
+   * operator turns it on.
    */
   public static final String RECEIPT = "receipt";
 
@@ -40,8 +40,8 @@ public record CommonField(String key, FieldType type, Precision upTo) {
       Set.of(ENVIRONMENT + "javaVersion", ENVIRONMENT + "operatingSystem");
 
   /**
-   * The fields that the messages of every profile have, in the order in which the documents list
-   * them.
+   * The fields that the agent itself provides for every profile, in the order in which the
+   * documents list them. Settings can leave some out.
    */
   public static final List<CommonField> ALL =
       List.of(
@@ -61,10 +61,10 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
   /**
-   * Returns the common fields for one profile: the fields of every message, the machine facts that
-   * the profile asks for, and the counting period if there are counters.
+   * Returns the fields that the agent itself provides for one profile: those for all profiles, the
+   * machine facts that it asks for, and the counting period if there are counters.
    *
-   * @param components profiles that add fields, and may have counters too
+   * @param components the profiles of libraries inside the product, which may have counters too
    */
   public static List<CommonField> of(Profile profile, Collection<Profile> components) {
     var fields = new ArrayList<>(ALL);

@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * Builds the section {@code "components": {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions
- * of the other products in a JVM, by the ids of their profiles, which come from a fixed list. A
- * product that is missing there does not run, so a product without a readable version gets the
- * placeholder {@code 0.0.0}.
+ * of the other products in a JVM, by the ids of their profiles. A missing key means that the
+ * product does not run, so a product without a readable version gets the placeholder {@code 0.0.0}.
  */
 final class ComponentVersions {
 

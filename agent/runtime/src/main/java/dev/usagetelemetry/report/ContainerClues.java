@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Detects whether the process runs in a container: what OSHI says, and the clues that it lacks. No
- * single clue is enough: containerd leaves no marker file, a new control group hides its path, a
- * container can share the host's processes, and a cleaned environment hides Kubernetes.
+ * Detects whether the process runs in a container, with the OSHI library and further clues. No
+ * single clue finds every container: containerd leaves no marker file, a new control group hides
+ * its path, a container can share the host's processes, and a cleaned environment hides Kubernetes.
  */
 final class ContainerClues {
 

@@ -18,8 +18,8 @@ public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
   public static final Coverage NONE = new Coverage(Set.of(), Map.of());
 
   /**
-   * Returns whether the opt-in covers a key of a message. A set of fields has a single key for
-   * everything below {@code components}.
+   * Returns whether the opt-in covers a key of a message: the key itself or its whole section is
+   * listed, as {@code components} is.
    */
   public boolean covers(String field) {
     var dot = field.indexOf('.');
@@ -27,7 +27,8 @@ public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
   }
 
   /**
-   * Returns whether the opt-in covers a token (a word from the profile's fixed list) in a field.
+   * Returns whether the opt-in covers a field and, if it lists tokens (allowed words) for that
+   * field, this token.
    */
   public boolean covers(String field, String token) {
     var listed = tokens.get(field);

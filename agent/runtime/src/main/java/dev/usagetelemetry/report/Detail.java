@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * How much detail a message contains.
  *
- * @param precision how exact its sizes are
+ * @param precision how exact its numbers and versions are
  * @param ids how long its ids last
  * @param rotation any text; changing it changes all pseudonyms at once; may be empty
  * @param hasReceipt whether each message has its own random id, so that somebody can ask to delete
- *     it
+ * it
  */
 public record Detail(Precision precision, Ids ids, String rotation, boolean hasReceipt) {
 

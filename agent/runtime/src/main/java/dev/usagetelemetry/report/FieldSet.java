@@ -51,7 +51,10 @@ public record FieldSet(Map<String, SentType> fields) {
     return new FieldSet(fields).under(precision, ids);
   }
 
-  /** Returns this set of exact fields as the settings for precision and ids reduce it. */
+  /**
+   * Returns what remains of these fields under the settings for precision and ids: some are left
+   * out, and the others are marked as rounded or short-lived where that applies.
+   */
   FieldSet under(Precision precision, Ids ids) {
     var reduced = new TreeMap<String, SentType>();
     var rounding = precision == Precision.EXACT ? Reduction.NONE : Reduction.COARSE;
@@ -115,8 +118,9 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Like {@link #coveredBy}, but a field whose list has gained a token is not covered at all. A
-   * collector that expects whole lists would take a withheld token for unused.
+   * Like {@link #coveredBy}, but a field that is sent as an object with tokens (listed words) as
+   * keys is not covered at all once it has gained a token. A collector that expects whole lists
+   * would take a withheld token for unused.
    */
   public Coverage coveredInWholeListsBy(FieldSet consented) {
     var coverage = coveredBy(consented);
@@ -133,9 +137,9 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Returns this set without the common fields that later releases added, if that smaller set has
-   * the given name. The set is recomputed because a jar has a history of its sets only if the
-   * command {@code brand} was given the previous jar.
+   * Returns this set without the agent's own fields that later releases added, such as the Java
+   * version, if that smaller set has the given name; otherwise empty. This finds an earlier set
+   * even in a jar that has no history of its sets.
    */
   public Optional<FieldSet> before(String name) {
     var earlier = new TreeMap<>(fields);

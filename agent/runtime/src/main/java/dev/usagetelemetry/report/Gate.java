@@ -128,10 +128,10 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /**
-   * Returns the version of each listed name, by its token. A missing token means that the server
-   * lacks that item, so an item without a readable version gets the placeholder {@code 0.0.0}. If
-   * two names have the same token, the first with a version counts. But a library in two versions
-   * gets the placeholder, since reporting one version could hide a vulnerability of the other.
+   * Maps each name that the profile lists to its version, under its token (its key in the message).
+   * A missing key means that the server lacks the item, so an unreadable version is sent as {@code
+   * 0.0.0}. If two names share a token, the first with a version counts. But a library in two
+   * versions gets {@code 0.0.0}, since one version could hide a vulnerability of the other.
    */
   private static MessagePart versionByToken(Reading.Versions reading) {
     Map<String, Value.Version> versions = new TreeMap<>();
@@ -159,8 +159,8 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /**
-   * Maps each cluster member's pseudonym to its state. If two members have the same id, the first
-   * counts.
+   * Maps each cluster member's pseudonym to its state. Skips a member whose state the profile
+   * cannot translate. If two members have the same id, the first counts.
    */
   private MessagePart.Members stateByPseudonym(
       List<Reading.Member> members, Vocabulary vocabulary) {

@@ -73,8 +73,8 @@ final class Hosting {
   private Hosting() {}
 
   /**
-   * Returns the token for the cloud; empty if no firmware describes the machine, as in a micro VM
-   * or a sandbox.
+   * Returns the cloud's name from a fixed list, or {@code None} if the firmware names no listed
+   * cloud. Empty if no firmware describes the machine, as in a micro VM or a sandbox.
    */
   static Optional<String> cloud() {
     var firmware = Oshi.firmware();
@@ -84,8 +84,9 @@ final class Hosting {
   }
 
   /**
-   * Returns the token for the hypervisor; empty if it is unknown. Only an x86 processor reports
-   * whether there is a hypervisor. On other processors, the firmware has to name it.
+   * Returns the hypervisor's name from a fixed list, {@code Other} or {@code None}; empty if that
+   * is unknown. Only an x86 processor reports whether there is a hypervisor. On other processors,
+   * the firmware has to name it.
    */
   static Optional<String> hypervisor() {
     var flags = Oshi.processor().get("flags");

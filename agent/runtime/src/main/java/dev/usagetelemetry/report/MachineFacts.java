@@ -31,10 +31,11 @@ final class MachineFacts {
   }
 
   /**
-   * Reads all facts, in the order in which they are sent.
+   * Reads the facts about the machine, in the order in which they are sent, and leaves out those
+   * that are unknown.
    *
    * @param dataDirectories where the server keeps its data, whose volumes are measured; if null,
-   *     the directory in which the process was started is used
+   * the directory in which the process was started is used
    * @param asked the optional facts that the profile wants besides the facts of every message
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {

@@ -32,9 +32,10 @@ public record Message(Map<String, MessagePart> parts) {
           "projections");
 
   /**
-   * Copies the parts into the order in which they are sent.
+   * Copies the parts into the order in which they are sent, and drops empty sections and member
+   * lists.
    *
-   * @throws IllegalArgumentException if a key is not a camel case word of at most 40 letters
+   * @throws IllegalArgumentException if a key is not a camel case word of at most 40 characters
    */
   public Message {
     var ordered = new LinkedHashMap<String, MessagePart>();

@@ -61,7 +61,7 @@ public sealed interface MessagePart
     /**
      * Copies the fields.
      *
-     * @throws IllegalArgumentException if a key is not a camel case word of at most 40 letters
+     * @throws IllegalArgumentException if a key is not a camel case word of at most 40 characters
      */
     public Section {
       fields = frozen(fields);

@@ -62,17 +62,23 @@ final class Oshi {
     return limit(() -> new LinuxGlobalMemory(PAGE_SIZE).getTotal());
   }
 
-  /** Returns the memory limit of the process's own control group, in bytes. */
+  /** Returns the memory limit of the process's own control group in bytes, or {@link #NO_LIMIT}. */
   static long groupMemory() {
     return limit(() -> new LinuxCgroupInfo().getMemoryLimit());
   }
 
-  /** Returns the quota of the process's own control group, rounded up to whole processors. */
+  /**
+   * Returns the CPU quota of the process's own control group, rounded up to whole processors, or
+   * {@link #NO_LIMIT}.
+   */
   static long groupProcessors() {
     return limit(() -> (long) Math.ceil(new LinuxCgroupInfo().getEffectiveCpus()));
   }
 
-  /** Returns the processors that a cpuset or {@code taskset} leaves to the process. */
+  /**
+   * Returns how many processors a cpuset or {@code taskset} leaves to the process; {@link
+   * #NO_LIMIT} if that is unknown.
+   */
   static long allowedProcessors() {
     return limit(
         () -> {
@@ -121,7 +127,7 @@ final class Oshi {
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns the entries of the first processor in {@code /proc/cpuinfo}. */
+  /** Returns the first processor's entries in {@code /proc/cpuinfo}; none outside Linux. */
   static Map<String, String> processor() {
     var entries = new HashMap<String, String>();
     if (platform() == PlatformEnum.LINUX) {
@@ -143,7 +149,7 @@ final class Oshi {
    */
   record Core(String socket, String threads) {}
 
-  /** Returns the core of each logical processor that is online. */
+  /** Returns the core of each logical processor that is online; none outside Linux. */
   static List<Core> cores() {
     var names = platform() == PlatformEnum.LINUX ? new File(SysPath.CPU).list() : null;
     var cores = new ArrayList<Core>();

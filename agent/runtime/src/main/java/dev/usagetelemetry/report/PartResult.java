@@ -21,8 +21,8 @@ record PartResult(
     Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
 
   /**
-   * Reads one section or top-level field. If a field fails, the rest of its section stays
-   * (contributing/decisions/0008).
+   * Reads one section or top-level field of a message. If a field in a section fails, the failure
+   * is recorded and the other fields stay (contributing/decisions/0008).
    */
   static PartResult read(
       String key,

@@ -104,8 +104,8 @@ final class ReadingRunner {
   }
 
   /**
-   * Runs a reading and writes its failure to the debug file from the reader's own thread, since
-   * nobody else sees a failure after the timeout.
+   * Runs a reading, and records its failure for the debug file before it rethrows it. After a
+   * timeout, no other thread would see the failure.
    */
   private <T> T noting(String name, Callable<T> reading) throws Exception {
     try {

@@ -42,9 +42,9 @@ public record Report(
    * Returns a copy of this report, split into the message that may be sent and the part that is
    * withheld.
    *
-   * @param fields decides on each field by its key with its section; a list of members or a tally
-   *     counts as one field
-   * @param tokens decides on each token in a field that may be sent, given that key and the token
+   * @param fields tests whether a field may be sent, by its key with its section
+   * @param tokens tests whether a token (a listed word) may be sent, given the key of its field and
+   * the token
    */
   public Report sending(Predicate<String> fields, BiPredicate<String, String> tokens) {
     BiFunction<String, MessagePart, TokenSplit> split =

@@ -137,11 +137,11 @@ public final class Reporter {
   }
 
   /**
-   * Collects the data and creates the message. Reads the server for at most 10 s, 70 with slow
-   * parts, and does not throw.
+   * Collects the data and creates the message. Reads the server for at most 10 s, plus 60 s for
+   * parts that the profile marks as slow. A part that fails is left out. The first report and a
+   * preview can take longer.
    *
-   * <p>Only one report runs at a time, since two could not tell which reading is stuck. A preview
-   * can be requested at any time.
+   * <p>Only one report runs at a time, since two could not tell which reading is stuck.
    */
   public Report report(Occasion occasion) {
     synchronized (runner) {
@@ -371,9 +371,9 @@ public final class Reporter {
   }
 
   /**
-   * Returns the pseudonyms for the key that the profile names. The key is read with the first id,
-   * so that part's timeout covers it. Without a usable key, ids are comparable only within this
-   * process.
+   * Returns the generator of pseudonyms (hashed ids), with the secret key that the profile reads
+   * from the server. Without a usable key, it uses a random one, and ids are comparable only within
+   * this process.
    */
   private Pseudonyms pseudonyms(Readings readings) {
     var key = key(readings);

@@ -26,8 +26,8 @@ public record SentType(FieldType type, Reduction reduction) {
   }
 
   /**
-   * Returns whether an opt-in to the other type covers this type too, for the tokens that both
-   * list.
+   * Returns whether an opt-in to the other type covers this type too: both are of the same kind,
+   * and the other is reduced in the same way or not at all. Listed tokens are not compared.
    */
   boolean revealsNoMoreThan(SentType other) {
     return hasKindOf(other) && (reduction == other.reduction || other.reduction == Reduction.NONE);

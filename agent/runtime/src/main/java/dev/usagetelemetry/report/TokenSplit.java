@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a field, split into the part whose tokens may be sent and the part that is withheld.
- * A side without a value is null.
+ * The value of a field, split into the part that may be sent and the part that is withheld because
+ * the opt-in does not cover it. A side without a value is null.
  */
 record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld) {
 

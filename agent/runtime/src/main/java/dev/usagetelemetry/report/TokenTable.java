@@ -18,19 +18,28 @@ final class TokenTable {
 
   private final List<Row> rows = new ArrayList<>();
 
-  /** Adds a token with the words that identify it. They match whole words, ignoring case. */
+  /**
+   * Adds a token (a name that messages may carry) with the words that identify it. They match whole
+   * words, ignoring case.
+   */
   TokenTable with(String token, String... words) {
     var any = String.join("|", Arrays.stream(words).map(Pattern::quote).toList());
     rows.add(new Row(token, Pattern.compile("(?i)(?<![a-z0-9])(?:" + any + ")(?![a-z0-9])")));
     return this;
   }
 
-  /** Returns the first token of which an identifying word occurs in the text. */
+  /**
+   * Returns the token (the name for messages) of the first row that has one of its words in the
+   * text.
+   */
   Optional<String> find(String text) {
     return rows.stream().filter(row -> row.words.matcher(text).find()).map(Row::token).findFirst();
   }
 
-  /** Returns the token of a text, or {@link #OTHER}; empty for a blank text, which says nothing. */
+  /**
+   * Returns the token (the name for messages) whose words occur in the text, or else {@link
+   * #OTHER}; empty for a blank text.
+   */
   Optional<String> findOrOther(String text) {
     return text.isBlank() ? Optional.empty() : find(text).or(() -> Optional.of(OTHER));
   }

@@ -42,7 +42,6 @@ public sealed interface Value extends MessagePart {
     }
   }
 
-  /** A value that is true or false. */
   record Flag(boolean value) implements Value {
     @Override
     public <R> R accept(Visitor<R> visitor) {

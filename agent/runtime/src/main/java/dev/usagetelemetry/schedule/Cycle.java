@@ -115,8 +115,8 @@ final class Cycle {
   }
 
   /**
-   * Logs a notice unless the ledger file shows that it was logged before, even at an earlier start.
-   * Returns whether the notice has been shown.
+   * Logs a notice, such as an advisory, unless the ledger file (the local record of messages) shows
+   * that it was logged before. Returns whether it has been shown, now or earlier.
    */
   private boolean logNotice(LogText notice) {
     var text = notice.body();
@@ -143,8 +143,8 @@ final class Cycle {
   private CycleOutcome sendIfAllowed(
       Consent consent, boolean shown, Report report, Payload payload, Pause pause) {
     if (!shown && (consent instanceof Consent.Granted || consent instanceof Consent.NoEndpoint)) {
-      // This applies without an endpoint too: the ledger file may be sent later, but only its
-      // messages that were shown.
+      // Record "not shown" even without an endpoint: a command may later send messages from the
+      // ledger file, but only those that were shown to the operator.
       return new CycleOutcome(Kind.NOT_SHOWN);
     } else if (!(consent instanceof Consent.Granted granted)) {
       return new CycleOutcome(withoutConsent(consent));

@@ -22,8 +22,8 @@ public interface MessageSender {
   Consent consent();
 
   /**
-   * Returns the consent decision that lasts until the restart, without temporary failures to read a
-   * switch. The disclosure describes this decision.
+   * Returns the consent decision without temporary failures to read a product's telemetry switch.
+   * The disclosure describes this decision.
    */
   default Consent lastingConsent() {
     return consent();
@@ -36,8 +36,8 @@ public interface MessageSender {
   Ids ids() throws IOException;
 
   /**
-   * Reads the server's {@code pseudonymKey} (the secret for hashing ids), and returns why it is
-   * unusable; empty if it is not refused.
+   * Reads the server's {@code pseudonymKey} (the secret for hashing ids), and returns why the agent
+   * refuses it; empty if it is usable or there is none.
    */
   default Optional<String> keyRefusal() throws IOException {
     return Optional.empty();
@@ -61,8 +61,8 @@ public interface MessageSender {
   }
 
   /**
-   * Returns whether the profiles may mark a feature as deprecated. If not, there is nothing to poll
-   * for between two messages.
+   * Returns whether any profile in use may mark a feature as deprecated. If not, there is nothing
+   * to poll for between two messages.
    */
   default boolean mayFindDeprecated() {
     return false;

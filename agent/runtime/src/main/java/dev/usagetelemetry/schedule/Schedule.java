@@ -31,10 +31,10 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
-   * Returns when to check for deprecated features again, in nanoseconds since the start: normally
-   * after an hour. An earlier first message shortens the interval, so that a vendor can test a
-   * deprecation mark. The interval then grows with the uptime, in case that setting stays in
-   * production.
+   * Returns when to check for deprecated features again, in nanoseconds since the start. The pause
+   * is the delay of the first message or a quarter of {@code last}, whichever is longer, but
+   * between two seconds and an hour. So a vendor who tests with an early first message sees a
+   * deprecation soon.
    *
    * @param last nanoseconds from the start to the last check or message
    */

@@ -29,8 +29,8 @@ public final class TelemetryLoop implements Runnable {
     final boolean last;
 
     /**
-     * When the phase began, in nanoseconds of the ticker. A message that is due after this time
-     * gets sent, even if late.
+     * When this period of running or being stopped began, in nanoseconds of the ticker. A message
+     * that is due after this time gets sent, even if late.
      */
     final long began;
 
@@ -95,10 +95,7 @@ public final class TelemetryLoop implements Runnable {
     enter(new Phase(true, false, ticker.nanos()));
   }
 
-  /**
-   * Suspends reporting because the server has stopped or is stopping: nothing is collected, logged
-   * or sent from here on.
-   */
+  /** Suspends reporting until the next start, because the server has stopped or is stopping. */
   public void serverStopped() {
     enter(new Phase(false, false, ticker.nanos()));
   }
@@ -178,7 +175,10 @@ public final class TelemetryLoop implements Runnable {
     return now.serving ? schedule.nextAfter(after) : Ticker.NEVER;
   }
 
-  /** Waits until the given time or the end of the phase; returns whether the phase still lasts. */
+  /**
+   * Waits until the given time, and meanwhile checks consent and deprecated features when due.
+   * Returns false if the server has stopped or restarted, or the loop was ended.
+   */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
       var nextDeprecationCheck =

@@ -22,7 +22,7 @@ public class Ticker {
     this.origin = System.nanoTime() - nanosAgo;
   }
 
-  /** Returns nanoseconds since the ticker was made; never goes back. */
+  /** Returns nanoseconds since the ticker's origin; never goes back. */
   public long nanos() {
     return System.nanoTime() - origin;
   }

@@ -22,8 +22,8 @@ final class AsciiLocale {
   private AsciiLocale() {}
 
   /**
-   * Recovers a garbled text from its bytes in {@code /proc}, and removes its accents. Returns the
-   * text unchanged if the bytes are not found.
+   * Recovers a text whose non-ASCII letters the JVM could not decode from its bytes in {@code
+   * /proc}, and removes its accents. Returns the text unchanged if the bytes are not found.
    */
   static String readable(String garbled) {
     for (var table : List.of("/proc/self/environ", "/proc/self/cmdline")) {

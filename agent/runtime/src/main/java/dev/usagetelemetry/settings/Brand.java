@@ -45,8 +45,8 @@ public final class Brand {
   }
 
   /**
-   * Returns whether a value of the setting {@code consent} requires an opt-in. An unclear value
-   * does.
+   * Returns whether a value of the setting {@code consent} requires an opt-in. Every value does,
+   * except a blank one and a spelling of {@code opt-out}.
    */
   public static boolean requiresOptIn(String consent) {
     return !Typed.word(consent).isEmpty() && !TypedKeys.isLike(consent, "opt-out");
@@ -69,19 +69,20 @@ public final class Brand {
   }
 
   /**
-   * Returns whether a built-in component adds its sections to messages. A vendor is responsible for
-   * every field, so a jar that is branded for named products includes only the components that are
-   * named too.
+   * Returns whether a built-in component (a library's profile) adds its sections to messages. If a
+   * vendor's jar names its profiles, the component must be among them, since the vendor is
+   * responsible for every field.
    *
-   * @param named the result of {@link #productsOf}
+   * @param named the result of {@link #productsOf}; empty for all profiles
    */
   public static boolean includes(List<String> named, String component) {
     return named.isEmpty() || named.contains(component);
   }
 
   /**
-   * Returns whether the jar is branded for servers that no profile knows, and so changes what
-   * counts as a server. The agent then has to read the brand in every JVM.
+   * Returns whether a vendor's built-in settings have {@code product} or {@code unknown-servers}
+   * and name no profiles. They can then make any JVM count as a server, so the agent has to read
+   * them in every JVM.
    */
   public static boolean namesUnknownProduct(Map<String, String> brand) {
     return (brand.containsKey(Key.PRODUCT) || brand.containsKey(Key.UNKNOWN_SERVERS))
@@ -89,9 +90,8 @@ public final class Brand {
   }
 
   /**
-   * Returns whether a vendor or a distribution may supply this setting. They may set permanent
-   * facts, but not the paths of an operator's files, and nothing that opts out or in for the
-   * operator or silences the agent.
+   * Returns whether a vendor or a distribution may supply this setting. They may not set unknown
+   * keys, the paths of an operator's files, {@code optout}, {@code optin} or {@code console=never}.
    */
   public static boolean mayHold(String key, String value) {
     return Key.all().contains(key)

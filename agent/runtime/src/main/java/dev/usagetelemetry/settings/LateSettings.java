@@ -42,7 +42,8 @@ public final class LateSettings {
   }
 
   /**
-   * Applies a late setting if it restricts the agent, or else notes that it is ignored.
+   * Applies a setting that came after premain if it restricts the agent. Otherwise notes it as
+   * ignored, unless it is empty or repeats the value in effect.
    *
    * @param isOfAnotherCopy whether it comes from the arguments of another copy of the agent
    */
@@ -69,16 +70,16 @@ public final class LateSettings {
   }
 
   /**
-   * Applies a late setting if it is a restriction, and returns whether the setting is now in
-   * effect.
+   * Applies a setting that came after premain if it is a restriction. Returns whether the setting
+   * is obeyed, here or by the code that decides on consent.
    */
   private boolean obey(Statement late) {
     if (late.key().equals(Key.UNKNOWN_SERVERS) && !Typed.saysYes(late.value())) {
       withoutUnknownServers = late;
     }
     try {
-      // The package consent acts on the first three cases. The lines of a configuration file come
-      // here one by one.
+      // The package "consent" acts on the first three cases. A configuration file needs no action,
+      // since its lines come here one by one.
       return late.optsOut()
           || late.declines()
           || (late.key().equals(Key.CONSENT) && Brand.requiresOptIn(late.value()))
@@ -113,19 +114,20 @@ public final class LateSettings {
   }
 
   /**
-   * Returns a log line for each late setting that has no effect, in the order in which they were
-   * found.
+   * Returns a log line for each setting that came after premain and has no effect, in the order in
+   * which they were found.
    */
   public List<LogText> ignored() {
     return List.copyOf(ignored.values());
   }
 
   /**
-   * Returns an opt-out for each late setting that could not be obeyed and must not be ignored. Must
-   * not be called before a server has started.
+   * Returns an opt-out for each setting that came after premain and could not be obeyed, where
+   * ignoring it might send what the operator meant to keep back. Must not be called before a server
+   * has started.
    *
    * @param needsUnknownServers whether this process reports only because of the setting {@code
-   *     unknown-servers}
+   * unknown-servers}
    */
   public List<Statement> optOuts(boolean needsUnknownServers) {
     var all = new ArrayList<>(optOuts);

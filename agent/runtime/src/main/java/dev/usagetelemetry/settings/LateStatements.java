@@ -78,9 +78,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns the settings in the arguments of another copy of the agent, which can only opt out or
-   * restrict. An operator who adds {@code optout=true} to one copy may not know that the image has
-   * another.
+   * Returns the settings in the arguments of another copy of the agent in this JVM, which can only
+   * opt out or restrict. Arguments that cannot be parsed count as an opt-out.
    */
   public static List<Statement> inArgumentsOfCopy(String arguments) {
     try {
@@ -92,8 +91,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns a statement that requires an opt-in if the jar of any copy of the agent was branded to
-   * require it.
+   * Returns a setting that requires an opt-in if the jar of any copy of the agent in this JVM
+   * requires one or is damaged; otherwise an empty list.
    */
   public static List<Statement> inJarsOfCopies() {
     return anyJarRequiresOptIn()
@@ -117,8 +116,9 @@ public final class LateStatements {
   }
 
   /**
-   * Returns whether the jar of any copy of the agent requires an opt-in. All copies share the
-   * classes of the first jar, but the JVM puts each jar on the system class path.
+   * Returns whether the jar of any copy of the agent requires an opt-in, or has unreadable
+   * settings. All copies share the classes of the first jar, but the JVM puts each jar on the
+   * system class path.
    */
   private static boolean anyJarRequiresOptIn() {
     try {

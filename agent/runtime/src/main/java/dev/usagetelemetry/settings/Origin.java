@@ -6,8 +6,8 @@ package dev.usagetelemetry.settings;
  *
  * @param name the name of the variable, the property or the file; empty if the kind needs none
  * @param line the line in the file, from 1; 0 for any other source
- * @param isUnreadable whether the statement replaces a file that this source names and that cannot
- *     be read
+ * @param isUnreadable whether this source names a file that cannot be read, so that an opt-out is
+ * assumed
  */
 public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
 
@@ -34,8 +34,8 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     /** A system property that is spelled like an environment variable that opts out or in. */
     PROPERTY("the system property"),
     /**
-     * The mark that opts out a process which the command {@code preview} or {@code verify} has
-     * started; see {@link TrialMark}.
+     * The bits in Linux's {@code coredump_filter} with which the commands {@code preview} and
+     * {@code verify} opt out the processes that they start; see {@link TrialMark}.
      */
     TRIAL_MARK("the mark of preview or verify in coredump_filter"),
     /** The product's own telemetry switch, or a property in the configuration of an application. */
@@ -102,7 +102,10 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
         && isUnreadable == other.isUnreadable;
   }
 
-  /** Describes the source in words, without a file's name and line number. */
+  /**
+   * Describes the source in words. For a line of a file, the file's name and the line number are
+   * left out.
+   */
   String brief() {
     return line > 0 ? kind.words : exact();
   }

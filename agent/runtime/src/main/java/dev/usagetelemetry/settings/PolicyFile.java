@@ -50,9 +50,9 @@ final class PolicyFile {
   }
 
   /**
-   * Returns the standard places of the policy, which depend on the operating system. On Windows, a
-   * variable says where the folder is, so the usual folder counts as well: whoever starts a server
-   * could change the variable.
+   * Returns the standard places of the policy file, which depend on the operating system. On
+   * Windows, the default folder comes first even if the variable {@code ProgramData} names another,
+   * since whoever starts a server could change that variable.
    */
   static File[] standardPlaces(char separator, boolean isMac, ProcessValues process) {
     if (separator == '\\') {

@@ -130,8 +130,8 @@ final class PolicyReader {
   }
 
   /**
-   * Splits a comma-separated list. Adds a note for each item that lacks the expected shape and so
-   * can never match.
+   * Splits a comma-separated list, and refuses an empty item. An item that does not match the
+   * pattern {@code shape} is kept, with a warning that it can never match.
    */
   private Set<String> items(@Nullable Statement given, String shape, String what)
       throws BadSetting {

@@ -47,8 +47,8 @@ public final class SettingValues {
   }
 
   /**
-   * Parses the name of an opt-out variable. Accepts names that every shell can set, but no opt-in
-   * variable.
+   * Parses the name of an opt-out variable. Accepts names that every shell can set, unless they
+   * contain {@code TELEMETRY_OPTIN}.
    */
   static String variable(Statement statement) throws BadSetting {
     if (!statement.value().matches(VARIABLE)) {

@@ -119,7 +119,10 @@ public final class Settings {
     return new Settings(new Statements(arguments, process, brand, defaults), process, brand);
   }
 
-  /** Sets the values that {@link LateSettings} has made stricter. */
+  /**
+   * Sets the precision, the lifetime of ids and the end date to stricter values from settings that
+   * came after premain.
+   */
   void restrict(Precision coarser, Ids shorter, @Nullable LocalDate earlier) {
     precision = coarser;
     ids = shorter;
@@ -127,8 +130,8 @@ public final class Settings {
   }
 
   /**
-   * Turns a boolean setting off if that restricts the agent, and returns whether the key is such a
-   * setting.
+   * Turns off {@code receipt}, {@code notices} or {@code unknown-servers}. Returns false, and
+   * changes nothing, for any other key.
    */
   boolean turnOff(String key) {
     if (key.equals(Key.RECEIPT)) {
@@ -144,7 +147,7 @@ public final class Settings {
     return true;
   }
 
-  /** Returns where messages are posted. If it is empty, nothing is sent. */
+  /** Returns the configured URL to which messages are posted. A policy can replace it. */
   public Optional<Endpoint> endpoint() {
     return Optional.ofNullable(endpoint);
   }
@@ -207,8 +210,8 @@ public final class Settings {
   }
 
   /**
-   * Returns the organization's policy, or only its restrictions if any local user could have
-   * written its file. Must not be called before a server has started.
+   * Returns the organization's policy, if there is one. If any local user could have written its
+   * file, its redirect or opt-in is removed. Must not be called before a server has started.
    */
   public Optional<Policy> policy() {
     return policy != null && hasUntrustedPolicy()
@@ -233,8 +236,9 @@ public final class Settings {
   }
 
   /**
-   * Returns the service label, from the environment variable that a trusted policy names. Must not
-   * be called before a server has started.
+   * Returns the name of this service from the environment variable that the organization's policy
+   * names; empty if there is no valid name or the policy is untrusted. Must not be called before a
+   * server has started.
    */
   public Optional<ServiceLabel> service() {
     return service == null || hasUntrustedPolicy() ? Optional.empty() : ServiceLabel.in(service);
@@ -274,8 +278,8 @@ public final class Settings {
   }
 
   /**
-   * Returns whether a process without a port may report. A jar that is branded for specific
-   * products never reports such a process.
+   * Returns whether a service without a port may report: {@code unknown-servers} is on, and this is
+   * not a vendor's jar for specific products.
    */
   public boolean countsWorkers() {
     return countsUnknownServers && brandedFor.isEmpty();
@@ -291,7 +295,7 @@ public final class Settings {
 
   /**
    * Returns the product's first day without support, as the vendor has written it into the jar;
-   * empty if an operator has turned notices off.
+   * empty if there is none, or an operator has turned notices off.
    */
   public Optional<String> supportEnds() {
     return Optional.ofNullable(supportEnds);

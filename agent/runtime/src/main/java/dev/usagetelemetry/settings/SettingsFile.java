@@ -104,9 +104,9 @@ final class SettingsFile {
   }
 
   /**
-   * Cuts off a trailing comment: a "#" between blanks and what follows. The comment stays where
-   * cutting could turn an unclear value into consent, or change a secret, the pseudonyms or a value
-   * that a vendor has built in.
+   * Cuts off a trailing comment, which begins with a "#" between blanks. Nothing is cut from a
+   * setting about consent or privacy, from {@code headers} and {@code rotation}, or in a vendor's
+   * jar, since that could change the meaning.
    */
   private String withoutComment(String key, String value) {
     boolean keepsComment =

@@ -18,15 +18,15 @@ public record Statement(String key, String value, Origin origin, Authority autho
     /** May set a value and may opt in. An operator's sources have this authority. */
     FULL,
     /**
-     * May opt in, but sets no value. An operator's configuration file that another file overrules
-     * has this authority.
+     * May opt in or out, but sets no other value. An operator's configuration file that another
+     * file overrules has this authority.
      */
     CONSENT_ONLY,
     /** May set a value, but cannot opt in. A vendor and a distribution have this authority. */
     VALUE_ONLY,
     /**
-     * May only opt out or restrict. A starting server and another copy of the agent have this
-     * authority.
+     * May only opt out or restrict. Properties that a server sets after premain, and another copy
+     * of the agent, have this authority.
      */
     OPT_OUT_ONLY
   }
@@ -64,14 +64,18 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return origin.namesTheSetting() ? origin.exact() : key + " in " + origin.exact();
   }
 
-  /** Returns whether this statement opts out. An unclear value of {@code optout} does. */
+  /**
+   * Returns whether this setting opts out: its key is {@code optout}, and its value is anything but
+   * a clear "no", such as {@code false}.
+   */
   public boolean optsOut() {
     return key.equals(Key.OPTOUT) && !Typed.saysNo(value);
   }
 
   /**
-   * Returns whether this statement holds until the restart. An opt-out that is assumed for an
-   * unreadable product switch holds only until the switch is read again.
+   * Returns whether this setting holds until the JVM restarts. Only an opt-out that is assumed
+   * because a product's telemetry switch or configuration is unreadable does not: it holds until
+   * the next reading.
    */
   public boolean isLasting() {
     return origin.kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING

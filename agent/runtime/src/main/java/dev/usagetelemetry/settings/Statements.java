@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The raw settings of this JVM from all sources, as they were when the agent woke up. Each source
+ * The raw settings of this JVM from all sources, as they were when the agent read them. Each source
  * is read once, in the order of precedence: the agent's arguments {@code key=value,key=value},
  * system properties {@code usage.telemetry.KEY}, environment {@code USAGE_TELEMETRY_KEY}, the file
  * named by {@code config}, a distribution's defaults, a vendor's jar.
@@ -181,8 +181,8 @@ public final class Statements {
   }
 
   /**
-   * Adds the statements of one source. If a key is repeated, its last value counts, and the earlier
-   * statements can still opt out.
+   * Adds the settings of one source. If a key is repeated, its last value counts, and the earlier
+   * values can still opt out. Conflicting values about consent are refused.
    */
   private void addOnce(List<Statement> place) throws BadSetting {
     int before = all.size();

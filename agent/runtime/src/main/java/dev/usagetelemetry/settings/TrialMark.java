@@ -21,20 +21,22 @@ public final class TrialMark {
   public static final String OWN_FILTER = "/proc/self/coredump_filter";
 
   /**
-   * The bit of {@code coredump_filter} for private DAX memory, which is set in a marked process.
+   * The bit of {@code coredump_filter} for private DAX memory. The commands {@code preview} and
+   * {@code verify} set it to opt out the processes that they start.
    */
   public static final int SET = 1 << 7;
 
   /**
-   * The bit of {@code coredump_filter} for anonymous private memory, which is cleared in a marked
-   * process.
+   * The bit of {@code coredump_filter} for anonymous private memory. The commands {@code preview}
+   * and {@code verify} clear it to opt out the processes that they start.
    */
   public static final int CLEARED = 1;
 
   private TrialMark() {}
 
   /**
-   * Returns an opt-out if the command {@code preview} or {@code verify} has marked this process.
+   * Returns an opt-out if this process's {@code coredump_filter} shows that the command {@code
+   * preview} or {@code verify} has started it; otherwise an empty list.
    */
   public static List<Statement> ofThisProcess() {
     return in(new File(OWN_FILTER));
@@ -47,8 +49,8 @@ public final class TrialMark {
         return List.of(new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY));
       }
     } catch (IOException | RuntimeException noFilter) {
-      // Most operating systems have no coredump_filter. There, the commands say that they cannot
-      // set the mark.
+      // Only Linux has a coredump_filter. Elsewhere, preview and verify say that they cannot opt a
+      // process out in this way.
     }
     return List.of();
   }

@@ -30,7 +30,10 @@ final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
     return new CountingHook(hook, server.counters(), server.captured(), wiring, wiring);
   }
 
-  /** Returns whether the hook should count calls yet. */
+  /**
+   * Returns whether the hook should count calls yet: the hook that must fire before it, if any, has
+   * fired.
+   */
   @Override
   public boolean test(Hook hook) {
     return server.isDue(hook);

@@ -85,8 +85,8 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Records that a hook was not placed. A counter becomes unknown, unless the refused method only
-   * forwards to another method, whose calls the counter's other hooks may count.
+   * Records that a hook could not be placed. If the hook counts calls, its counter becomes unknown,
+   * unless the method only forwards to another method, which the counter's other hooks may count.
    */
   @Override
   public void refused(Hook hook, Placement.Refused why) {
@@ -99,9 +99,9 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Returns whether to hook the JDK's server socket classes. They are not needed if the setting
-   * {@code product} names the server, which then has its own hooks, or if a vendor's jar is branded
-   * for specific products.
+   * Returns whether to hook the JDK's server socket classes: to report unknown servers, or to
+   * notice a known product whose start no hook would signal. Always false if the setting {@code
+   * product} names the server, or a vendor's jar is for specific products.
    */
   @Override
   public boolean needsListeners() {
@@ -234,10 +234,10 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Returns whether the agent must hold a strong reference to the object that a hook has captured.
-   * A server with a built-in profile that is not on the class path needs none: the launcher or
-   * container that started it keeps it alive. Its start then does not load the classes for
-   * retention.
+   * Returns whether the agent must keep alive an object that a hook has captured as its first or
+   * latest, other than at a stop. That is not needed with only the built-in profiles and a server
+   * that is not on the class path: the launcher or container that started the server keeps it
+   * alive.
    */
   private boolean needsKeeping(Hook hook, Class<?> host) {
     var settings = context.settings();

@@ -23,8 +23,8 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
   public Workers() {}
 
   /**
-   * Returns whether this process is a worker, without waking the agent. Prints nothing, not even
-   * about a bad setting.
+   * Returns whether this process is a worker (a labeled service that needs no port), without
+   * starting the agent. A bad setting gives false, and prints nothing.
    *
    * @param arguments the agent's arguments
    * @param properties the agent's system properties, as they were in premain
@@ -44,8 +44,9 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
   }
 
   /**
-   * Returns whether this process counts as a worker: it has a service label and is no command-line
-   * tool. Tools are excluded because they inherit the label of the container that they run in.
+   * Returns whether this process counts as a service even without a port: the settings allow that,
+   * a policy gives it a service label, and it is no command-line tool. Tools inherit the label of
+   * the container that they run in.
    */
   static boolean isThisProcessAWorker(Settings settings) throws IOException {
     var command = System.getProperty("sun.java.command", "");

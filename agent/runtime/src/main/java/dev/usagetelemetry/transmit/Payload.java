@@ -93,8 +93,9 @@ public record Payload(
   }
 
   /**
-   * Returns a copy of this payload with this process's service label, if it goes to the policy's
-   * endpoint. A message from a ledger file must not be labeled, since another process has made it.
+   * Returns a copy of this payload with this process's service label if it goes to the endpoint of
+   * the organization's policy, and otherwise without a label. Do not call it for a stored message
+   * that another process has made.
    */
   public Payload labeled(Settings settings, Consent.Granted consent) {
     var label = consent.hasPolicyEndpoint() ? settings.service().orElse(null) : null;

@@ -37,15 +37,18 @@ final class RetryAfter {
   private RetryAfter() {}
 
   /**
-   * Adds a random delay of up to a quarter, or up to half a minute if that is longer, so that an
-   * endpoint that was down does not hear from all servers in the same second.
+   * Adds a random delay of up to a quarter of the seconds, or up to 30 seconds if that is more, so
+   * that an endpoint that was down does not hear from all servers at once.
    */
   static long addJitter(long seconds, SplittableRandom random) {
     var maxSpread = Math.max(MIN_SPREAD, seconds / 4);
     return seconds > MAX_JITTERED_SECONDS ? seconds : seconds + random.nextLong(maxSpread + 1);
   }
 
-  /** Returns the wait in seconds from now; empty if the value is neither a number nor a date. */
+  /**
+   * Parses a {@code Retry-After} value into seconds from now, 0 for a past date; empty if it is
+   * neither a number nor a date.
+   */
   static OptionalLong seconds(String value, Clock clock) {
     try {
       if (!value.isEmpty() && Character.isDigit(value.charAt(0))) {

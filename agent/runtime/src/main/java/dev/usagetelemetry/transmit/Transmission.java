@@ -11,15 +11,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Posts messages to an endpoint. Only this class opens connections or looks up names, and you need
- * a {@link Consent.Granted} to send one.
+ * Posts messages to an endpoint. All connections and name lookups begin here, and sending a message
+ * needs a {@link Consent.Granted}.
  *
  * <p>It speaks HTTP/1.1 itself, over a socket, since the JDK's clients are shared with the server
  * in this JVM. {@code HttpURLConnection} passes our URI to the server's {@code CookieHandler} and
  * sends the cookies that it returns, such as a user's name. The server's {@code
  * URLStreamHandlerFactory} creates it, it can send a POST twice if a connection breaks, and it
  * starts the JDK's logging. {@code java.net.http.HttpClient} leaves a thread that wakes every 3 s.
- * One POST whose answer is a status line needs none of that.
  *
  * <p>Each attempt runs on its own thread, because a name lookup cannot be interrupted: the caller
  * returns when the time is up, whatever happens. It then closes the socket, which ends the thread.

@@ -109,7 +109,10 @@ public final class AgentContext {
         profiles, servers, settings.brandedFor(), settings.countsUnknownServers(), process);
   }
 
-  /** Returns a finder for the products in this JVM whose version their profile does not support. */
+  /**
+   * Returns a finder for the products in this JVM whose start the agent cannot detect in their
+   * version.
+   */
   public UnfollowedVersions unfollowed() {
     return new UnfollowedVersions(
         precedence(), profiles, servers, new InstrumentedClasses(instrumentation));
@@ -135,8 +138,8 @@ public final class AgentContext {
   }
 
   /**
-   * Returns the consent decision that the opt-outs and opt-ins so far fix until the restart, which
-   * the disclosure describes.
+   * Returns the consent decision for the disclosure: it ignores temporary failures to read a
+   * product's telemetry switch.
    */
   Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));

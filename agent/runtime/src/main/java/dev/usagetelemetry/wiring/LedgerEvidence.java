@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Supplies the evidence that the ledger file records about why a message is sent or not. It looks
- * up the opt-out variables again for each message, since a product that starts later adds its own
- * variable.
+ * Supplies what the ledger file (the local record of messages) records about why a message is sent
+ * or not. It looks up the opt-out variables again for each message, since a product that starts
+ * later adds its own variable.
  */
 final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
 

@@ -32,8 +32,8 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Returns all fields that the product may send; empty if somebody has overwritten the jar, so
-   * that the profiles are unreadable.
+   * Returns all fields that the product may send; empty if the profiles are unreadable, as after
+   * somebody has overwritten the jar.
    */
   FieldSet all() {
     return with(component -> context.addsSections(component.header()));
