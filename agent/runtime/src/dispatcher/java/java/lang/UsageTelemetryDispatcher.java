@@ -4,14 +4,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The only class of the agent that every class of the host application can see, whatever its class
- * loader: JBoss Modules and Equinox let {@code java.lang} through and nothing else.
+ * The only class of the agent that every class of the host application can see: JBoss Modules and
+ * Equinox let {@code java.lang} through and nothing else.
  *
- * <p>An instrumented method calls {@link #signal} at the place of its hook. That passes the values
- * to the agent's {@code DispatcherBridge}, which has registered itself here. The two classes know
- * each other only through JDK interfaces. No error behind the call reaches the host.
- *
- * <p>The existence of this class also shows other copies of the agent that one is already active.
+ * <p>An instrumented method calls {@link #signal}, which passes the values to the agent's {@code
+ * DispatcherBridge} through JDK interfaces. No error behind the call reaches the host. The
+ * existence of this class also shows other copies of the agent that one is active.
  */
 public final class UsageTelemetryDispatcher
     implements BiConsumer<BiConsumer<Integer, Object[]>, Consumer<String>>,
@@ -52,7 +50,7 @@ public final class UsageTelemetryDispatcher
    * Counts one call. Instrumented code calls this for a counting hook; unlike {@link #signal}, it
    * allocates nothing.
    *
-   * @param taken the value by whose text the calls are counted, or null
+   * @param taken the value whose text selects the counter, or the amount to add; may be null
    * @param tested the value that the hook's condition tests, or null
    */
   public static void count(Object taken, Object tested, int hook) {

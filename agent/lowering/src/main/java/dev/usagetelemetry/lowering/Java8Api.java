@@ -56,7 +56,7 @@ final class Java8Api {
 
   /**
    * Returns whether a method or a field is missing from a class and all its supertypes on Java 8.
-   * It is false if a supertype belongs to a library, which we cannot inspect.
+   * It is false if one of them belongs to a library, which we cannot inspect.
    */
   boolean lacks(String owner, String name, String descriptor) {
     for (var each : name.equals("<init>") ? Set.of(owner) : withSupertypes(owner)) {

@@ -94,8 +94,8 @@ public final class Lowering {
   }
 
   /**
-   * Removes generic signatures and variable names from a method. Only compilers and debuggers read
-   * them, and the jar has each class twice, for Java 17 and for Java 8.
+   * Removes generic signatures, variable names and type annotations from a method, to save space:
+   * the jar has each class twice, for Java 17 and for Java 8.
    */
   private static void shrink(MethodNode method) {
     method.signature = null;

@@ -48,7 +48,6 @@ public abstract class TelemetryMojo extends AbstractMojo {
 
   @Inject private RepositorySystem system;
 
-  /** Returns the command of the agent's jar that this goal runs. */
   abstract JarCommand command() throws MojoExecutionException;
 
   /** Lets a goal do more after its command has succeeded. */
@@ -118,8 +117,8 @@ public abstract class TelemetryMojo extends AbstractMojo {
   }
 
   /**
-   * Returns a built-in profile's id unchanged, or resolves a file name against the module's folder
-   * instead of Maven's working directory.
+   * Resolves a file name against the module's folder. A name that looks like a profile's id, and is
+   * no file there, is returned unchanged.
    */
   final String idOrFile(String name) {
     var file = inModule(name);

@@ -43,7 +43,7 @@ public final class NearestKey {
     return nearest;
   }
 
-  /** Returns the Levenshtein edit distance between two strings. */
+  /** Returns the Levenshtein distance. */
   private static int changes(String from, String to) {
     var previous = new int[to.length() + 1];
     for (var j = 0; j <= to.length(); j++) {

@@ -13,21 +13,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which server reports for this JVM. Several profiles may recognize one JVM, such as a
- * product and the container in it. Of the servers that have started, the one that contains the
- * others reports, else the one with the highest rank, else the one that started first. A component
- * alone never reports. Neither does a framework, a container or a part that a known product has
- * started, even if that product never reports from this process (contributing/decisions/0020).
+ * Decides which server reports for this JVM, if several profiles recognize it. Of the started
+ * servers, the one that contains the others reports, else the highest-ranking, else the first. A
+ * component (a library) alone never reports. Neither does a framework, a container or a part that a
+ * known product has started (contributing/decisions/0020).
  *
- * <p>Parts start before the products that contain them. So if a class of a higher-ranking product
- * has been instrumented but that product has not started yet, it gets a minute after the part's
- * start, and up to half an hour while a thread is seen to be starting it. Nothing is disclosed in
- * that time.
+ * <p>Parts start before their products. So a higher-ranking product whose classes are loaded gets a
+ * minute to start, and up to half an hour while a thread is seen starting it.
  *
- * <p>Some servers are only a guess: a JVM that listens on a port, a worker (a service without a
- * port), and a container such as Netty that also runs inside other containers. They report only if
- * they still serve after a while, never in a tool, and they wait longer for a higher-ranking
- * server.
+ * <p>Some servers are only a guess: an unknown JVM with a port or a service label, and a library
+ * such as Netty. They report only if they still serve after a while, not in a tool, and wait longer
+ * for a higher-ranking server.
  */
 public final class Precedence {
 

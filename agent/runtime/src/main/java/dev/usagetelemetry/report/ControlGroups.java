@@ -33,11 +33,7 @@ final class ControlGroups {
 
   private final Path root;
 
-  /**
-   * Creates the reader.
-   *
-   * @param root the root of the file system; another folder in tests
-   */
+  /** Reads below {@code root}, the root of the file system or a test's folder. */
   ControlGroups(Path root) {
     this.root = root;
   }

@@ -41,11 +41,7 @@ final class Distribution {
 
   private final Path root;
 
-  /**
-   * Creates the reader.
-   *
-   * @param root the root of the file system; another folder in tests
-   */
+  /** Reads below {@code root}, the root of the file system or a test's folder. */
   Distribution(Path root) {
     this.root = root;
   }

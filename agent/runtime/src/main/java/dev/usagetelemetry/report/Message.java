@@ -50,7 +50,6 @@ public record Message(Map<String, MessagePart> parts) {
     parts = Collections.unmodifiableMap(ordered);
   }
 
-  /** Transforms or removes one value of a message. */
   interface Change {
     /**
      * Changes a value, or removes it.

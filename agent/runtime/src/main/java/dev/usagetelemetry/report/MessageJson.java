@@ -44,7 +44,6 @@ public final class MessageJson {
     return copy(json, ObjectWriteContext.empty());
   }
 
-  /** Formats JSON as the log shows it. */
   public static String indented(String json) {
     return copy(json, new Indented());
   }

@@ -22,10 +22,7 @@ public sealed interface MessagePart
 
   <R> R accept(Visitor<R> visitor);
 
-  /**
-   * Has one method for each kind of message part, so that the compiler finds a kind that is not
-   * handled.
-   */
+  /** Has one method for each kind of part, so that the compiler finds an unhandled kind. */
   interface Visitor<R> {
     R whole(Value.Whole part);
 

@@ -13,26 +13,20 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Turns a server's ids into pseudonyms that mean nothing outside it. A pseudonym is the
- * HMAC-SHA-256 of the current period and the id, with a key that never leaves the process. Each
- * choice prevents something:
- *
+ * Turns a server's ids into pseudonyms: the HMAC-SHA-256 of the current period and the id, with a
+ * key that never leaves the process.
  * <ul>
- *   <li><b>A keyed hash</b>, since ids are guessable ("1", a host name): without the key nobody can
- *       hash all likely ids and look ours up, nor check a guess.
- *   <li><b>The cluster's own random id as the key</b>, if it has one: its nodes agree on pseudonyms
- *       without talking to each other, while two clusters whose nodes are all called "1" share no
- *       pseudonym. Without such an id, the key is random, and pseudonyms last as long as the
- *       process.
- *   <li><b>Periods of 90 days</b>, counted from 1970 in UTC so that all nodes change at the same
- *       instant: nobody can follow an installation for years, and two leaked data sets of different
- *       periods cannot be joined.
- *   <li><b>The operator's rotation text</b>, after its length: an operator who wants new ids at
- *       once need not wait for the period to end.
- *   <li><b>The period first and of fixed length</b>: nobody can craft an id that collides with an
- *       id from another period.
- *   <li><b>122 bits of the result</b>, as a UUID of version 8 (RFC 9562, "custom"): too many for
- *       chance collisions, and honest about not being a random version 4.
+ * <li><b>The hash is keyed</b>, since ids such as "1" or a host name are guessable.
+ * <li><b>The key is the cluster's own random id</b>, so that its nodes agree on pseudonyms and two
+ * clusters share none. Without such an id, the key is random and lasts for the process.
+ * <li><b>Periods last 90 days</b>, counted from 1970 in UTC so that all nodes change at once.
+ * Nobody can follow an installation for years, or join data of different periods.
+ * <li><b>The operator's rotation text</b> is hashed too, after its length, so that changing it
+ * gives new ids at once.
+ * <li><b>The period comes first, with a fixed length</b>, so that no crafted id collides with one
+ * from another period.
+ * <li><b>The result is a UUID of version 8</b> (RFC 9562, "custom"), with up to 122 bits of the
+ * hash.
  * </ul>
  */
 public final class Pseudonyms {

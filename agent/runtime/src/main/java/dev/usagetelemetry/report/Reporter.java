@@ -322,7 +322,9 @@ public final class Reporter {
     return new PartResult(span.map(Value.Uptime::new), Map.of(), Map.of());
   }
 
-  /** Returns a task for each entry, which reads it from the product that provides it. */
+  /**
+   * Returns a task for each entry of the message, which reads it from the product that provides it.
+   */
   private Map<String, Callable<PartResult>> readingsOf(
       Map<String, Profile.Entry> entries, Readings own, List<Embedded> others, boolean explains) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(own));

@@ -44,10 +44,8 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
-   * Returns when the next message is due, strictly after a given time.
-   *
-   * @param elapsed nanoseconds since the start
-   * @return nanoseconds since the start
+   * Returns the first due time after {@code elapsed}. Both are nanoseconds since the server's
+   * start.
    */
   public long nextAfter(long elapsed) {
     long firstNanos = first.toNanos();

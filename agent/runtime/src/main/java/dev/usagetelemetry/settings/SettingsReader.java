@@ -108,10 +108,7 @@ public final class SettingsReader {
     return statement == null ? Optional.empty() : Optional.of(SettingValues.version(statement));
   }
 
-  /**
-   * Returns whether {@code privacy} is set. Its only valid value is strict, and no other setting
-   * weakens it.
-   */
+  /** Returns whether {@code privacy} is set. Refuses any value but {@code strict}. */
   private boolean isStrict() throws BadSetting {
     Statement statement = all.inEffect(Key.PRIVACY);
     if (statement != null && !TypedKeys.isLike(statement.value(), "strict")) {

@@ -26,7 +26,6 @@ public sealed interface Outcome {
    */
   record Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal)
       implements Outcome {
-    /** Creates a failure after which a retry may succeed. */
     public Failed(Failure failure) {
       this(failure, OptionalLong.empty(), false);
     }

@@ -14,22 +14,19 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the proxy that the operator has set. Does not ask a {@code ProxySelector} of the server.
- * The JVM's own settings come first, as its clients read them ({@link JvmProperties}): {@code
- * https.proxyHost}, {@code https.proxyPort} (443) and {@code http.nonProxyHosts}, the same for all
- * protocols ({@code proxyHost}), and the proxies of the system ({@code java.net.useSystemProxies}).
- * Then come {@code https_proxy} or {@code all_proxy}, and {@code no_proxy}, in lower or upper case.
+ * Finds the proxy that the operator has set, without asking a {@code ProxySelector} of the server.
+ * The JVM's settings come first ({@link JvmProperties}): {@code https.proxyHost} or {@code
+ * proxyHost}, with {@code http.nonProxyHosts}, and {@code java.net.useSystemProxies}. Then come
+ * {@code https_proxy} or {@code all_proxy}, with {@code no_proxy}, in lower or upper case.
  * Connections to this machine never use an HTTP proxy.
  *
- * <p>The setting that names the proxy need not be the one that has its password. The agent takes
- * the password from any property or variable that is about the same host and port, and never gives
- * one proxy the password of another.
+ * <p>The password may come from any property or variable that is about the same host and port. One
+ * proxy never gets the password of another.
  *
- * <p>The agent does not support SOCKS, and it never bypasses a proxy that it cannot use: if {@code
- * socksProxyHost} or a variable sets a SOCKS proxy, the attempt fails. SOCKS is for every
- * connection of a process, so this includes connections to this machine, unless {@code
- * socksNonProxyHosts} or {@code no_proxy} names it. The JDK would exclude this machine by default,
- * the variables would not. Like the JDK for a URL, it also obeys {@code http.nonProxyHosts}.
+ * <p>The agent does not support SOCKS, and does not bypass it: if {@code socksProxyHost} or a
+ * variable sets a SOCKS proxy, the attempt fails, even to this machine. Hosts are exempt through
+ * {@code socksNonProxyHosts} or {@code no_proxy}, and other machines also through {@code
+ * http.nonProxyHosts}.
  */
 final class ProxySettings {
 

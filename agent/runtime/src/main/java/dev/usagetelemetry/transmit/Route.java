@@ -2,7 +2,6 @@ package dev.usagetelemetry.transmit;
 
 import org.jspecify.annotations.Nullable;
 
-/** How to get to an endpoint. */
 sealed interface Route {
 
   record Direct() implements Route {}

@@ -87,9 +87,9 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Finds the field set that an earlier jar, which included every component, sent under this name.
-   * It is recomputed, since a vendor who has not changed the profile had no reason to record it
-   * with {@code brand --since}.
+   * Finds the field set with this name that an earlier jar sent. Such a jar included the fields of
+   * every component (a library with a profile), and its vendor may not have recorded the set with
+   * {@code brand --since}.
    */
   private Optional<FieldSet> ofEarlierJar(String name) {
     var fields = withEveryComponent();

@@ -83,9 +83,8 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * Returns which kind of ids the messages can hold. A component with ids may start at any time, so
-   * its ids count from the beginning. Its pseudonyms are made with the key of the server that
-   * contains it.
+   * Returns how long the ids in messages can last, going by the profiles. If only a component (a
+   * library that may start later) has ids, the server's own pseudonym key decides that.
    */
   private Ids idsOfProfiles() throws IOException {
     if (header.ids() == Ids.NONE) {

@@ -62,7 +62,7 @@ final class Reports {
     return ready;
   }
 
-  /** Returns the reporter that was used last, or null before the first report. Never blocks. */
+  /** Returns the reporter that was created last, or null if there is none yet. Never blocks. */
   @Nullable Reporter lastReporter() {
     return reporter;
   }
@@ -76,7 +76,6 @@ final class Reports {
         settings.hasReceipt());
   }
 
-  /** Reads the server for a message that is due. */
   Report next() throws IOException {
     detailOfLastReport = detail();
     return reporter()

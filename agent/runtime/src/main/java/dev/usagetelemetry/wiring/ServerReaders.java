@@ -83,8 +83,8 @@ final class ServerReaders {
   }
 
   /**
-   * Makes the readings mark a version that a distributor has repackaged. Skipped for a custom
-   * profile or a branded jar, whose author may be that distributor.
+   * Makes the readings flag a version that a distributor has repackaged. Skipped if the profile is
+   * the operator's or a vendor's jar names it, since its author may be that distributor.
    */
   private Readings markingDistributors(Profile profile, Readings readings) {
     if (!context.profiles().customIds().contains(profile.id())
@@ -113,8 +113,9 @@ final class ServerReaders {
   }
 
   /**
-   * Returns the other products that run in this JVM, in the same order for each message. Leaves out
-   * products that somebody has opted out of, and profiles that cannot be read any more.
+   * Returns the other products that run in this JVM, in a fixed order. Leaves out unknown servers,
+   * products that are opted out and unreadable profiles. For a deprecation check, returns only
+   * components with deprecated fields.
    */
   private List<Embedded> embedded(Occasion occasion) {
     var embedded = new ArrayList<Embedded>();

@@ -123,8 +123,8 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Logs each product in this JVM whose version its profile does not support. A vendor's branded
-   * jar logs nothing about other products.
+   * Prints a line for each product in this JVM whose start the agent cannot detect in its version.
+   * A vendor's jar for specific products prints nothing.
    */
   private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
     if (context.settings().brandedFor().isEmpty() && !context.hasGivenWay()) {

@@ -37,7 +37,6 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private volatile @Nullable LastMessage last;
   private @Nullable MBeanRegistration management;
 
-  /** The last message, the outcome of sending it, and when that happened. */
   private record LastMessage(Report report, String outcome, Instant at) {}
 
   TelemetryStatus(Server server, Identity identity, Reporting reporting, Clock clock) {
@@ -91,7 +90,10 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     return clock.instant().truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Returns the total size in bytes of the messages that the endpoint accepted. */
+  /**
+   * Returns the total size in bytes of the messages that the endpoint accepted, as compact JSON
+   * without any envelope.
+   */
   public long sentBytes() {
     return sentBytes.get();
   }

@@ -31,7 +31,10 @@ public final class UndatedParts {
 
   private UndatedParts() {}
 
-  /** Returns whether the list has this id of a profile, or this name of a library. */
+  /**
+   * Returns whether the maker of this component (by profile id) or library (by name) is known to
+   * publish no dates for the end of support. Ignores case.
+   */
   public static boolean contains(String idOrName) {
     return IDS.contains(idOrName.toLowerCase(Locale.ROOT));
   }

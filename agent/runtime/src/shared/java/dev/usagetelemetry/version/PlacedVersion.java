@@ -117,19 +117,20 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
   }
 
   /**
-   * Returns whether this version may be the longer version cut short, as {@code 10.1} may be
-   * 10.1.30.
+   * Returns whether this version has fewer than three numbers and begins the longer version, as
+   * {@code 10.1} may be 10.1.30 cut short.
    */
   public boolean mayStandFor(PlacedVersion longer) {
     return length < USUAL_NUMBERS && isBeginningOf(longer);
   }
 
   /**
-   * Returns whether a range covers only some of the releases that this version may mean if it was
-   * cut short. Three numbers are a whole version, unless the range begins with more numbers.
+   * Returns whether this version may be cut short, as {@code 10.1} for 10.1.30, so that it is
+   * unclear whether a range of versions includes it. Three numbers are a whole version, unless
+   * {@code first} has more.
    *
-   * @param first null if the range has all earlier versions
-   * @param end null if the range has all later versions
+   * @param first the start of the range; null if it has none
+   * @param end the end of the range; null if it has none
    */
   public boolean isSplitBy(
       @Nullable PlacedVersion first, @Nullable PlacedVersion end, boolean includesEnd) {

@@ -36,13 +36,16 @@ public final class BuiltIn {
         .toList();
   }
 
-  /** Returns the components whose fields this jar adds to its messages. */
+  /**
+   * Returns the components (libraries with a profile) whose fields this jar adds to its messages.
+   */
   public static List<Profile> includedComponents() {
     return includedComponents(named());
   }
 
   /**
-   * Returns the components whose fields a jar would send if it were branded for these profile ids.
+   * Returns the components (libraries with a profile) whose fields a vendor's jar for these profile
+   * ids would send; all of them for an empty list.
    */
   public static List<Profile> includedComponents(List<String> named) {
     return components().stream().filter(each -> Brand.includes(named, each.id())).toList();

@@ -27,9 +27,10 @@ public final class Documents {
   private Documents() {}
 
   /**
-   * Fills in a template, and escapes the values so that they cannot become markup.
+   * Fills in a template, and escapes the values: as HTML for {@code .html}, as Markdown for {@code
+   * .md}, and otherwise as a JSON string.
    *
-   * @param name the template's file name, whose extension selects HTML, Markdown or JSON escaping
+   * @param name the template's file name
    * @param values a record or a map
    */
   public static String write(String name, Object values) {

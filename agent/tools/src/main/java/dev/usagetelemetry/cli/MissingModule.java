@@ -25,8 +25,8 @@ public final class MissingModule {
   private MissingModule() {}
 
   /**
-   * Returns a one-line message that names the missing module. Rethrows the failure if no JDK module
-   * explains it, because it is then a bug.
+   * Returns a one-line message that names the missing JDK module. Rethrows the failure if no
+   * missing module explains it.
    */
   static String message(LinkageError failure) {
     var module = in(failure);

@@ -115,7 +115,10 @@ public record NamedProfile(
     }
   }
 
-  /** Suggests a similar built-in id, unless the name looks like a file name. */
+  /**
+   * Returns a hint with a similar built-in id, or else with all of them; an empty string if the
+   * name does not look like an id.
+   */
   private static String hint(String name) {
     return name.matches("[a-z0-9-]+") ? NearestKey.hint(name, BuiltIn.ids()) : "";
   }

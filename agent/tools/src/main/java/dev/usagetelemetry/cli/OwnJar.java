@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the jar that this command line runs from. */
 public final class OwnJar {
 
   private OwnJar() {}

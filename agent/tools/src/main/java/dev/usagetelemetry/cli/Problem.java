@@ -61,8 +61,8 @@ final class Problem {
   }
 
   /**
-   * Prints a message without control characters. The message may quote a file name that somebody
-   * else has chosen.
+   * Prints a message without control characters other than line breaks. It may quote a file name
+   * that somebody else has chosen.
    */
   private static void print(CommandLine command, String message) {
     var shown = message.lines().map(ShownText::printable).collect(Collectors.joining("\n"));

@@ -26,7 +26,7 @@ public final class Progress {
     }
   }
 
-  /** Shows the current step on the progress line, in place of the previous step. */
+  /** Shows the current step in place of the previous one, if the output is a terminal. */
   public static void show(String what) {
     if (TERMINAL) {
       System.err.print("\r" + what + " ...");
@@ -34,7 +34,6 @@ public final class Progress {
     }
   }
 
-  /** Clears the progress line. */
   public static void done() {
     if (TERMINAL) {
       System.err.print("\r\033[K");

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 
-/** Prints which build this is, from the jar's manifest. */
+/**
+ * Prints this build's version and commit and, for a vendor's jar, the name of each product's set of
+ * fields.
+ */
 @picocli.CommandLine.Command(name = "version", description = "Shows the version and the commit.")
 final class VersionCommand extends Command {
 

@@ -336,8 +336,8 @@ public final class BrandCommand extends Command {
   }
 
   /**
-   * Fails if the target is a folder, the running jar, or any existing file that {@code brand} has
-   * not written.
+   * Fails if the target is a folder, the running jar, or an existing file that {@code brand} has
+   * not written, or if its parent is no folder.
    */
   private void requireFree() throws IOException {
     var folder = jar.toAbsolutePath().getParent();
@@ -356,8 +356,8 @@ public final class BrandCommand extends Command {
   }
 
   /**
-   * Fails for a setting that a vendor may not set, or that would keep the agent off at the server's
-   * start.
+   * Fails if there is nothing to put into the jar, or if a setting is invalid or not allowed for a
+   * vendor.
    */
   private void requireUsable() {
     if (settings.isEmpty() && profiles.isEmpty() && supportEnds == null) {

@@ -51,8 +51,8 @@ final class BrandedJar {
    * Collects the contents of the jar, and writes nothing yet.
    *
    * @param properties the vendor's settings, as a properties file
-   * @param decidesWhatAServerIs whether the settings name a product without a profile. The agent
-   *     must then read them in every JVM, because no hooked class would wake it.
+   * @param decidesWhatAServerIs whether the settings let a JVM without a profile report, so that
+   * the agent must start in every JVM
    * @param files the entries to add or replace, by name
    */
   BrandedJar(
@@ -76,7 +76,6 @@ final class BrandedJar {
     addedProfiles.put(profile.id(), profile);
   }
 
-  /** Adds or replaces a jar entry that is not a profile. */
   void add(String entry, String text) {
     files.put(entry, text.getBytes(UTF_8));
   }

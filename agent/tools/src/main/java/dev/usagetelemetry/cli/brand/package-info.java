@@ -1,7 +1,4 @@
-/**
- * The command {@code brand}, which writes a copy of the agent's jar with a vendor's settings and
- * profiles inside.
- */
+/** The command {@code brand}, which writes a vendor's own copy of the agent's jar. */
 @NullMarked
 package dev.usagetelemetry.cli.brand;
 

@@ -27,10 +27,11 @@ final class CaptureCheck {
   }
 
   /**
-   * Returns the findings about captures that one or more versions of the server lack.
+   * Returns the findings about the profile's captures (objects that hooks take from the server) in
+   * the given versions.
    *
-   * @param causes collects the captures that no version has, so that the fields that depend on them
-   *     are not reported one by one
+   * @param causes instead receives the captures that no version has, so that their fields are not
+   * reported one by one
    */
   static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
     var check = new CaptureCheck(versions, causes, new ArrayList<>());
@@ -40,8 +41,8 @@ final class CaptureCheck {
         check.alternative(hook, profile.hooks());
         check.findings.addAll(check.misled("capture." + hook.slot(), List.of(hook)));
       } else if (hook.effect() == Hook.Effect.LOWER) {
-        // A peak counter is useless without its "until" hook, so that hook is checked like a
-        // separate capture.
+        // A counter of a peak is useless without the hook that decrements it, so that hook is
+        // checked separately.
         bySlot.computeIfAbsent(hook.slot() + ".until", slot -> new ArrayList<>()).add(hook);
       } else {
         bySlot.computeIfAbsent(hook.slot(), slot -> new ArrayList<>()).add(hook);
@@ -114,8 +115,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Reports a hook that exists in no version. This is only a note if another hook of the same
-   * capture can replace it.
+   * Reports a hook that exists in no version of the server, unless it is refused, which is reported
+   * elsewhere. It is only a note if another hook can replace it.
    */
   private void alternative(Hook hook, List<Hook> all) {
     if (isNowhere(hook) && versions.matching(resolver -> isRefused(resolver, hook)).isEmpty()) {
@@ -125,8 +126,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Returns whether one hook can replace the other. Two hooks of a counter cannot if they count
-   * under different tokens.
+   * Returns whether one hook can replace the other: both belong to the same capture, both or
+   * neither come from {@code until}, and they count under the same label.
    */
   private static boolean hasSameJob(Hook one, Hook other) {
     return one.slot().equals(other.slot())
@@ -135,9 +136,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Marks this hook's capture as optional if a working hook can replace the hook, as another
-   * version's start hook can. Also marks a capture that the hook waits for as optional, if a
-   * replacement does not wait for that capture.
+   * If a working hook can replace this hook, as another version's start hook can, records that its
+   * capture may be missing. So may a capture that this hook waits for and a replacement does not.
    */
   private void excuseIfReplaced(Hook hook, List<Hook> all) {
     var replacements =

@@ -25,8 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The command {@code check}, which validates a profile, and checks it against the class files of
- * one or more versions of its server.
+ * The command {@code check}, which validates a profile, alone or against its server's class files.
  */
 @picocli.CommandLine.Command(
     name = "check",
@@ -110,7 +109,7 @@ public final class CheckCommand extends Command {
         .toList();
   }
 
-  /** Counts the findings that fail the check, which are all except notes. */
+  /** Counts the findings that fail the check: all except notes. */
   private static long count(List<Finding> findings) {
     return findings.stream().filter(finding -> finding.severity() != Finding.Severity.NOTE).count();
   }

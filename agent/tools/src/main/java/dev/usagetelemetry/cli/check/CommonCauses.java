@@ -18,13 +18,14 @@ import java.util.Set;
 final class CommonCauses {
 
   /**
-   * The causes by their missing step. A field that depends on a cause resolves to that same step.
+   * The missing captures and named expressions, by the reason that a field which depends on one of
+   * them gets.
    */
   private final Map<Missing, Cause> causes = new LinkedHashMap<>();
 
   /**
-   * The names of the captures and lets that the profile can do without, because it has an
-   * alternative or tests them with {@code exists}.
+   * The names of the captures and lets (named expressions) that the profile can do without, because
+   * it has an alternative or tests them with {@code exists}.
    */
   private final Set<String> optional = new HashSet<>();
 
@@ -43,7 +44,9 @@ final class CommonCauses {
     }
   }
 
-  /** Records a let that resolves in no version. */
+  /**
+   * Records a let (a named expression of the profile) that resolves in no version of the server.
+   */
   void addLet(String name, Missing missing) {
     causes.putIfAbsent(
         missing, new Cause(name, "let." + name, "resolves in no version: " + missing.why(), false));
@@ -75,8 +78,8 @@ final class CommonCauses {
   }
 
   /**
-   * Returns whether a recorded capture or let explains why a field is missing. If so, counts that
-   * field as depending on the cause.
+   * Returns whether a capture or named expression that is recorded as missing explains why a field
+   * is missing. If so, counts that field as depending on it.
    */
   boolean explain(Missing missing) {
     var cause = causes.get(missing);
@@ -87,15 +90,16 @@ final class CommonCauses {
   }
 
   /**
-   * Returns whether a recorded capture or let explains this missing step, without counting a field.
+   * Returns whether this reason is that of a capture or named expression that is recorded as
+   * missing.
    */
   boolean isKnown(Missing missing) {
     return causes.containsKey(missing);
   }
 
   /**
-   * Returns one finding for each cause. It is a note if the cause is optional and no field depends
-   * on it, and otherwise an error.
+   * Returns one finding for each missing capture or named expression. It is a note only if the
+   * profile can do without it, no field depends on it, and it was not recorded as an error.
    */
   List<Finding> findings() {
     var findings = new ArrayList<Finding>();

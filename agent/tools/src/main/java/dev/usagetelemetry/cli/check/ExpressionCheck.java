@@ -77,8 +77,7 @@ final class ExpressionCheck {
         .forEach(
             what ->
                 findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
-    // Each version lists a missing member once, so a member that is listed by all versions exists
-    // in none.
+    // Each version lists a missing member once, so one that all versions list exists in none.
     var never = noted(all, each -> each.testedWithExists).toList();
     never.stream()
         .filter(each -> Collections.frequency(never, each) == versions.size())

@@ -20,7 +20,10 @@ record KnownDifference(String place, @Nullable String version) {
     return new KnownDifference(parts[0].strip(), parts.length == 1 ? null : parts[1].strip());
   }
 
-  /** Turns the findings about known differences between versions into notes. Errors stay errors. */
+  /**
+   * Turns the findings about accepted differences between versions into notes, and adds a note for
+   * each accepted difference that does not occur. Errors stay errors.
+   */
   static List<Finding> accept(List<KnownDifference> known, List<Finding> findings) {
     var result = new ArrayList<Finding>();
     for (var finding : findings) {

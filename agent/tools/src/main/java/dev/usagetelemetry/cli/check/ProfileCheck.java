@@ -50,10 +50,10 @@ public final class ProfileCheck {
   private int checked;
 
   /**
-   * Reads the classes of each version.
+   * Reads the classes of each version, and fails if a version has none.
    *
    * @param versions the jars and folders of each version, by the version's name
-   * @throws IOException if a jar or folder cannot be read, or has no classes
+   * @throws IOException if a jar or folder cannot be read
    */
   public ProfileCheck(Profile profile, Map<String, List<Path>> versions) throws IOException {
     this(profile, Versions.of(profile, Versions.read(versions)));
@@ -71,7 +71,7 @@ public final class ProfileCheck {
     return new ProfileCheck(profile, Versions.of(profile, versions));
   }
 
-  /** Runs the check, and returns all findings. */
+  /** Runs the check, and returns its findings. */
   public List<Finding> findings() {
     if (versions.size() == 0) {
       findings.addAll(ForbiddenSteps.in(profile));
@@ -121,7 +121,6 @@ public final class ProfileCheck {
     return unchecked.notes(versions.classes());
   }
 
-  /** Returns how many hooks and expressions were checked. */
   public int checked() {
     return checked;
   }
@@ -284,7 +283,10 @@ public final class ProfileCheck {
     }
   }
 
-  /** Reports the versions of the server in which a field or a let has no value at all. */
+  /**
+   * Reports a field that has no value in some or all versions of the server. A let (named
+   * expression) is reported only if it has a value in none.
+   */
   private void checkValue(
       String where, Element element, Function<TypeResolver, ResolvedType> resolving) {
     var without = new LinkedHashMap<String, Missing>();

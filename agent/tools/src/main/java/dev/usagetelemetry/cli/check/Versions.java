@@ -71,7 +71,6 @@ final class Versions {
     return byName.size();
   }
 
-  /** Returns the names of the versions that meet a condition. */
   List<String> matching(Predicate<TypeResolver> what) {
     return byName.entrySet().stream()
         .filter(version -> what.test(version.getValue()))
@@ -88,12 +87,16 @@ final class Versions {
     return resolver.resolve(expr) instanceof Missing;
   }
 
-  /** Returns why an expression does not resolve in the first version. */
+  /**
+   * Returns why an expression does not resolve in the first version; if it does resolve, its text.
+   */
   String why(Expr expr) {
     return why(all().iterator().next(), expr);
   }
 
-  /** Returns why an expression does not resolve in the named version. */
+  /**
+   * Returns why an expression does not resolve in the named version; if it does resolve, its text.
+   */
   String why(String version, Expr expr) {
     return why(Objects.requireNonNull(byName.get(version)), expr);
   }

@@ -1,7 +1,4 @@
-/**
- * The command {@code check}, which checks a profile against the class files of its server without
- * running the server.
- */
+/** The command {@code check}, which checks a profile against its server's class files. */
 @NullMarked
 package dev.usagetelemetry.cli.check;
 

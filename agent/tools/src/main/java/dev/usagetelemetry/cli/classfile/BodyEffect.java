@@ -64,11 +64,7 @@ final class BodyEffect extends MethodVisitor {
   private @Nullable String source;
   private @Nullable String effect;
 
-  /**
-   * Creates a scanner for one method.
-   *
-   * @param name the class that declares the method
-   */
+  /** Creates a scanner for one method of the class {@code name}. */
   BodyEffect(ClassFiles classes, String name, Caller caller, Callees callees) {
     super(Opcodes.ASM9);
     this.classes = classes;
@@ -78,8 +74,7 @@ final class BodyEffect extends MethodVisitor {
   }
 
   /**
-   * Returns the method's first side effect with its source file and line, or empty if the method
-   * only reads.
+   * Returns the method's first side effect with its source file and line; empty if none is found.
    */
   Optional<String> in(byte[] classFile, String method, String methodDescriptor) {
     var finder =

@@ -44,7 +44,6 @@ public final class ClassFiles {
     this.bytes = path.classes();
   }
 
-  /** Reads all classes from these jars and folders. */
   public static ClassFiles in(List<Path> places) throws IOException {
     return new ClassFiles(ClassPath.of(places));
   }
@@ -162,14 +161,14 @@ public final class ClassFiles {
   }
 
   /**
-   * Returns a class with all its superclasses and interfaces, the nearest first. Supertypes that
-   * are not on the class path are left out.
+   * Returns a class with all its superclasses and interfaces, the nearest first. Those that neither
+   * the server nor the JDK has are left out.
    */
   public List<ClassShape> withSupers(String name) {
     return above.computeIfAbsent(name, this::lookUpwards);
   }
 
-  /** Returns the methods that a class declares or inherits. */
+  /** Returns the methods of a class and of its supertypes. */
   public Stream<ClassShape.Method> methods(String name) {
     return withSupers(name).stream().flatMap(shape -> shape.methods().stream());
   }

@@ -48,12 +48,11 @@ public record ClassPath(
   }
 
   /**
-   * Splits a class path into its jars and folders. {@code folder/*} stands for all jars of a
-   * folder.
+   * Splits a class path into its jars and folders. {@code folder/*} becomes the folder.
    *
-   * @param remarks receives a line for each entry that does not exist. Such an entry is skipped, as
-   *     {@code java} does.
-   * @throws Command.Failed if no entry exists
+   * @param remarks receives a line for each entry that does not exist, and is therefore skipped
+   * @throws Command.Failed if there are entries but none exists, or if one is neither a file nor a
+   * folder
    */
   public static List<Path> places(String classPath, PrintWriter remarks) {
     var places = new ArrayList<Path>();

@@ -53,7 +53,6 @@ public record ClassShape(
       return Type.getArgumentTypes(descriptor).length;
     }
 
-    /** Returns the name of the return type. */
     public String result() {
       return Type.getReturnType(descriptor).getClassName();
     }

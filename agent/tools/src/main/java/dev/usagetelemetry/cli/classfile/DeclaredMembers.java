@@ -43,8 +43,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns the type inside a wrapper such as {@code Optional} or {@code AtomicInteger}, because
-   * the agent unwraps these at run time. Returns any other type unchanged.
+   * Returns the type that the agent gets by unwrapping a wrapper: the type argument of an {@code
+   * Optional}, or a number for an {@code AtomicInteger}. Returns any other type unchanged.
    */
   public JavaType unwrapped(JavaType type) {
     if (SCALA_OPTIONS.contains(type.name())) {
@@ -67,7 +67,10 @@ public final class DeclaredMembers {
     return READ_ONCE.stream().anyMatch(once -> classes.isA(type.name(), once));
   }
 
-  /** Returns the type of a container's elements, or empty if the type is not a container. */
+  /**
+   * Returns the type of a container's elements, or of a map's values; empty if the type is not a
+   * container. An unknown type has unknown elements.
+   */
   public Optional<JavaType> element(JavaType type) {
     if (type.isUnknown()) {
       return Optional.of(JavaType.UNKNOWN);
@@ -116,8 +119,8 @@ public final class DeclaredMembers {
 
   /**
    * Returns whether the agent would refuse to call this method, going by its declaration. It
-   * refuses a JDK method that is not on its list of pure readers. It also refuses a method with a
-   * verb of action in its name, unless a field has the same name.
+   * refuses a JDK method that is not on its list of pure readers. It refuses another method whose
+   * name suggests an action, unless it has no arguments and a field has the same name.
    */
   public boolean mayHaveSideEffects(JavaType of, String name, int arguments) {
     if (of.isMany()) {
@@ -216,8 +219,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns whether this is a JDK interface such as {@code Executor}. Its implementation may be any
-   * class, even one of the JDK, so its members cannot be known.
+   * Returns whether this is a JDK interface other than a container, such as {@code Executor}. Any
+   * class may implement it, so its members cannot be known.
    */
   private boolean isOpen(JavaType type) {
     return type.name().startsWith("java.")

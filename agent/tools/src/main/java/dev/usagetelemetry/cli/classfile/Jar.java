@@ -46,7 +46,6 @@ public final class Jar {
     }
   }
 
-  /** Returns the jar's file name. */
   public String name() {
     return name;
   }

@@ -29,7 +29,10 @@ public final class ListedValues {
     return classes.find(type.name()).map(ClassShape::constants).orElse(List.of());
   }
 
-  /** Returns why no value of these types can equal the literal, or null if one can. */
+  /**
+   * Returns why no value of these types can equal the literal, as for a misspelled enum constant;
+   * null if one may.
+   */
   public @Nullable String whyNever(Set<JavaType> types, Object literal) {
     var text = String.valueOf(literal);
     @Nullable String why = null;

@@ -45,7 +45,7 @@ public final class MethodEffect {
 
   /**
    * Returns a side effect of the methods with this name and number of arguments, with its source
-   * line. It is empty if at least one of these methods only reads.
+   * line. It is empty if there is no such method, or at least one of them only reads.
    */
   public Optional<String> of(JavaType type, String method, int arguments) {
     var name = type.each().name();
@@ -63,7 +63,10 @@ public final class MethodEffect {
                         .map(descriptor -> of(below, method, descriptor))));
   }
 
-  /** Returns the first side effect of one specific method, or empty if it only reads. */
+  /**
+   * Returns the first side effect that is found in one specific method or in its calls; empty if
+   * none is found.
+   */
   public Optional<String> of(String className, String method, String descriptor) {
     return find(className.replace('.', '/'), method, descriptor, Caller.NONE);
   }

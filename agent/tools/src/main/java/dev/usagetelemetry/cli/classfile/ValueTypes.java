@@ -137,7 +137,10 @@ public final class ValueTypes {
     return mayHold(type) || (!classes.isJdk(type.name()) && saysSize(type));
   }
 
-  /** Returns whether this type is a container, or a supertype of a container. */
+  /**
+   * Returns whether a value of this type may be a container: the type is one, or is a supertype of
+   * one.
+   */
   private boolean mayHold(JavaType type) {
     return members.element(type).isPresent()
         || classes.isA("java.util.ArrayList", type.name())

@@ -61,7 +61,10 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
           : TypeDescriptions.of(fieldType, unit);
     }
 
-    /** Returns the field's description, followed by a sentence for each deprecation. */
+    /**
+     * Returns the field's description, followed by a sentence for each deprecation. Those of single
+     * values in a long list are left out, since they appear with that list.
+     */
     String meaning() {
       var notes = sentences(each -> each.token().isEmpty() || !hasLongList());
       var text = about.isEmpty() || notes.isEmpty() || about.endsWith(".") ? about : about + ".";

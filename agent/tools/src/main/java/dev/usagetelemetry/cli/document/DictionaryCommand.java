@@ -34,7 +34,6 @@ public final class DictionaryCommand extends Command {
     REVIEW,
     FIELDS;
 
-    /** Returns the name that users type after {@code --format}. */
     @Override
     public String toString() {
       return word(this);

@@ -23,11 +23,11 @@ record FieldChanges(FieldSet old, FieldSet now) {
   /** The kinds of change that {@code --fail-on} can name. */
   enum Kind {
     ADDED,
-    /** The field has grown, has shrunk or was retyped. */
+    /** The field's type or precision has changed, or its fixed list of possible words. */
     CHANGED,
-    /** The field may send a token that it could not send before. */
+    /** The field's fixed list of possible words has gained one. */
     GROWN,
-    /** The field no longer sends one of its tokens. */
+    /** The field's fixed list of possible words has lost one. */
     SHRUNK,
     /** The field has another type, or another precision. */
     RETYPED,
@@ -38,7 +38,6 @@ record FieldChanges(FieldSet old, FieldSet now) {
       return key + (this == GROWN || this == SHRUNK ? " has " : " was ") + this;
     }
 
-    /** Returns the name that users type after {@code --fail-on}. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -48,7 +47,8 @@ record FieldChanges(FieldSet old, FieldSet now) {
   /**
    * The change of one field.
    *
-   * @param ways for {@link Kind#CHANGED}, whether the field has grown, has shrunk or was retyped
+   * @param ways for {@link Kind#CHANGED}, whether its list of possible words has grown or shrunk,
+   * or its type has changed
    * @param detail the text that follows the field's key in a document
    */
   record Change(Kind kind, List<Kind> ways, String key, String detail) {
@@ -87,8 +87,8 @@ record FieldChanges(FieldSet old, FieldSet now) {
   }
 
   /**
-   * Returns "key: old type" for each field that was removed, or that has changed in another way
-   * than by gaining tokens.
+   * Returns "key: old type" for each field that was removed or changed, unless it has only gained
+   * possible words.
    */
   List<String> outdated() {
     var lines = new ArrayList<String>();

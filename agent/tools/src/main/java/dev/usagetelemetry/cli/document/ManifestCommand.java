@@ -24,7 +24,6 @@ public final class ManifestCommand extends Command {
     CYCLONEDX,
     TOPTOUT;
 
-    /** Returns the name that users type after {@code --format}. */
     @Override
     public String toString() {
       return word(this);

@@ -54,9 +54,10 @@ public final class OldFields {
   }
 
   /**
-   * Returns the keys that come from components which the vendor has not named. The unbranded jar
-   * sends these keys, and branded jars did so up to 1.0.0-rc.2. So they can appear or disappear
-   * without any change by the vendor, and must not fail {@code --fail-on}.
+   * Returns the keys that come from components (libraries with a profile) which neither the old nor
+   * the new jar names. Vendors' jars sent these up to 1.0.0-rc.2, so they can come and go without
+   * any change by the vendor, and must not fail {@code --fail-on}. Empty if neither jar names
+   * profiles.
    */
   static Set<String> unasked(File old, Profile profile) throws IOException {
     var named = new ArrayList<>(BuiltIn.named());
@@ -122,8 +123,8 @@ public final class OldFields {
   }
 
   /**
-   * Runs a jar's {@code dictionary} command and returns its output. It is empty if that jar does
-   * not know the profile or the format.
+   * Runs a jar's {@code dictionary} command and returns its output. It is empty if the command
+   * fails, as for an unknown profile or format.
    */
   static Optional<String> dictionary(File jar, String id, String format) {
     if (!jar.isFile()) {
@@ -148,8 +149,8 @@ public final class OldFields {
   }
 
   /**
-   * Derives the fields from the profiles in a jar. This is for the earliest releases, whose {@code
-   * dictionary} has no format {@code fields}.
+   * Derives the fields from a jar's profiles, for the earliest releases, which lack {@code
+   * dictionary --format fields}.
    */
   private static FieldSet ofProfilesIn(File jar, String id) {
     try (var file = new JarFile(jar, false)) {

@@ -176,8 +176,8 @@ public record Processing(
   }
 
   /**
-   * Returns the fields that earlier releases still send, but that this release has removed or
-   * changed.
+   * Returns a line "key: old type" for each field that earlier releases still send, but that this
+   * release has removed or changed other than by adding possible words.
    */
   Set<String> earlierFields() {
     var lines = new TreeSet<String>();

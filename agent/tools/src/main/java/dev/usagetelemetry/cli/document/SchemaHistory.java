@@ -32,7 +32,10 @@ public final class SchemaHistory {
 
   private SchemaHistory() {}
 
-  /** Returns the name of the entry in a branded jar that holds the result of {@link #toBake}. */
+  /**
+   * Returns the name of the entry in a vendor's jar that holds a product's release and earlier
+   * schemas (see {@link #toBake}).
+   */
   public static String entry(String id) {
     return "agent" + resource(id);
   }

@@ -31,7 +31,10 @@ final class TypeDescriptions {
         FieldType.Foreign::code);
   }
 
-  /** Describes a type whose tokens the document lists separately, in a {@link LongList}. */
+  /**
+   * Describes a type whose possible words are too many for a table cell, and that the document
+   * lists below the table.
+   */
   static String withList(FieldType type) {
     return words("LISTED_BELOW").formatted(of(type));
   }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class CallGraph {
 
   /**
-   * The number of nested calls to follow. It is enough for a server that opens its port through a
+   * The number of nested calls to follow, enough for a server that opens its port through a
    * framework.
    */
   private static final int MAX_DEPTH = 7;

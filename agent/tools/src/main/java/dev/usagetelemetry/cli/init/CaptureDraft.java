@@ -115,8 +115,8 @@ final class CaptureDraft {
   }
 
   /**
-   * Returns the JSON of the capture that signals the stop, or empty if the server has no stop
-   * method.
+   * Returns the JSON of the profile's hook for the server's stop, or empty if no stop method was
+   * found.
    */
   Optional<String> stop() {
     var methods = start.isReturned() ? new ServerMethods(start.server(), classes) : starter;

@@ -57,8 +57,8 @@ final class ConfigurationDraft {
   }
 
   /**
-   * Returns the drafted fields, which may have duplicate keys. Getters come before fields and so
-   * win, because they change less often between versions.
+   * Returns the drafted fields, which may have duplicate keys. Those from getters come first,
+   * because getters change less often between versions.
    */
   List<DraftedField> fields(List<ValueSource> sources) {
     var found = new ArrayList<DraftedField>();

@@ -38,7 +38,7 @@ final class Product {
 
   /**
    * Returns the only concrete class that implements an interface. Returns the type itself if it is
-   * a class, or does not have exactly one implementation.
+   * a class, or if it has no or several implementations.
    */
   static ClassShape onlyImplementationOf(ClassShape type, ClassFiles classes) {
     if (!type.isInterface()) {

@@ -102,8 +102,8 @@ public final class ProfileDraft {
   }
 
   /**
-   * Returns a hint at a better class to name: a subtype of the named class, or a class that its
-   * {@code main} uses, which has a start method.
+   * Returns a hint such as ", such as a.B" at a class that can start the server: a subtype of the
+   * named class, or a class that its {@code main} uses. Returns an empty string if there is none.
    */
   private static String candidate(ClassShape named, ClassFiles classes) {
     return Stream.concat(

@@ -108,7 +108,8 @@ record ServerStart(
   }
 
   /**
-   * Returns this start, followed by fallbacks that each drop the most likely remaining candidate.
+   * Returns this start, followed by fallbacks that each drop the most likely remaining start
+   * method. There are no fallbacks if the method returns the server.
    */
   Stream<ServerStart> withEachCandidateFirst() {
     return IntStream.range(0, isReturned ? 1 : Math.max(starts.size(), 1))
@@ -121,7 +122,7 @@ record ServerStart(
     return isConstruction() ? "<init>" : starts.get(0).method().name().name();
   }
 
-  /** Returns whether the server is started by its constructor, and not by a method. */
+  /** Returns whether a constructor starts the server. */
   boolean isConstruction() {
     return starts.isEmpty();
   }

@@ -71,12 +71,11 @@ final class StartSearch {
     this.graph = methods.graph();
   }
 
-  /** Returns whether a method with this name could be a server's start. */
   static boolean hasNameOfAStart(String method) {
     return rankOfName(method) < Integer.MAX_VALUE || BEGINS_LIKE_A_START.matcher(method).matches();
   }
 
-  /** Returns the methods that may start the server, the most likely one first. */
+  /** Returns the possible start methods, the most likely one first. */
   List<Candidate> candidates() {
     var found = new ArrayList<Candidate>();
     for (var method : methods.all()) {
@@ -153,7 +152,6 @@ final class StartSearch {
     return rank < 0 ? Integer.MAX_VALUE : rank;
   }
 
-  /** Returns whether any constructor of the server opens a port. */
   boolean constructorListens() {
     return methods.constructors().stream().anyMatch(graph::listens);
   }

@@ -36,19 +36,15 @@ final class StopSearch {
   private final ServerMethods methods;
   private final String start;
 
-  /**
-   * Creates the search.
-   *
-   * @param start the name of the method that is hooked as the server's start
-   */
+  /** Creates the search for a server whose start hook is in the method named {@code start}. */
   StopSearch(ServerMethods methods, String start) {
     this.methods = methods;
     this.start = start;
   }
 
   /**
-   * Returns one method if all ways of stopping pass through it, several methods if they do not, and
-   * an empty list if the server has no stop method.
+   * Returns the methods to hook for the server's stop: one that all ways of stopping pass through
+   * if there is one, or else several. Empty if none is found.
    */
   List<MethodCode> stops() {
     var named =
@@ -95,7 +91,8 @@ final class StopSearch {
   }
 
   /**
-   * Returns an internal method that all these stop methods call, and that no other method calls.
+   * Returns an internal method such as {@code doStop} that all the innermost stop methods call, and
+   * that the server's class calls only while it stops.
    */
   private Optional<MethodCode> sharedBy(List<MethodCode> innermost, List<MethodCode> ways) {
     var stopping = new ArrayList<>(ways);

@@ -84,8 +84,8 @@ final class ValueSources {
   }
 
   /**
-   * Returns the references from an object to others. Getters come before fields and so win, because
-   * they change less often between versions.
+   * Returns the references from an object to others. Getters come first, because they change less
+   * often between versions.
    */
   private static List<Reference> referencesIn(ValueSource source) {
     var references = new ArrayList<Reference>();

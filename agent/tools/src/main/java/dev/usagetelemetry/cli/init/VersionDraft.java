@@ -46,7 +46,7 @@ final class VersionDraft {
     this.own = start.named();
   }
 
-  /** Returns the drafted field, or empty if no source of the version was found. */
+  /** Returns the drafted field {@code version}, or empty if no source of the version was found. */
   Optional<DraftedField> field() {
     var build = new BuildVersion(own.name(), classes);
     var artifact = build.artifact();

@@ -54,8 +54,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Returns one entry for each method name. Overloads share an entry, so that adding an overload
-   * does not change any token.
+   * Returns one entry for each annotated method, except those whose calls cannot be counted
+   * correctly. Overloads share an entry, so that a new overload changes no name in messages.
    */
   List<Listed> list() {
     var byName = new LinkedHashMap<String, List<MethodCode>>();
@@ -175,7 +175,9 @@ final class AnnotatedMethods {
     return isAnnotated(method) && scope.has(owner) && !classes.code(owner).orElseThrow().isLocal();
   }
 
-  /** Adds the hook for one method. Returns false if that method cannot be hooked. */
+  /**
+   * Adds the hook for one method, if it has a body. Returns false if the method cannot be hooked.
+   */
   private boolean addPlace(MethodName method, Set<String> places) {
     var placement = placement(method);
     if (placement instanceof Placement.Refused refused) {

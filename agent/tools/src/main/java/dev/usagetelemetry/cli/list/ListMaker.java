@@ -39,7 +39,8 @@ public final class ListMaker {
   private final Set<String> notes = new LinkedHashSet<>();
 
   /**
-   * For each counter with {@code methods with ...}, the methods that were found, and their tokens.
+   * For each counter with {@code methods with ...}, the methods that were found, each with its
+   * token (its name in messages).
    */
   private final Map<String, Map<Listed, String>> methods = new HashMap<>();
 
@@ -57,7 +58,7 @@ public final class ListMaker {
     this.loader = loader;
   }
 
-  /** Returns a note for each method or class that was left out of a list, with the reason. */
+  /** Returns the notes about listed methods: why one was left out, or may be counted twice. */
   public List<String> notes() {
     return notes.stream().map(ShownText::printable).toList();
   }
@@ -175,8 +176,8 @@ public final class ListMaker {
   }
 
   /**
-   * Marks a tally's tokens as deprecated where their class or method is. The author's own {@code
-   * deprecated} entries win, whether they are for the whole tally or for single tokens.
+   * Marks each token (listed name) of a counting field as deprecated if its class or method is. The
+   * author's own {@code deprecated} entries win.
    */
   private static Jsonc marked(Jsonc tally, Map<Listed, String> tokens) {
     var marks = new LinkedHashMap<String, Jsonc>();

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Makes a readable token for each class or method of a generated list, such as {@code StartCmd} or
- * {@code PdfMerge}. A token that would be too long or ambiguous ends in six digits of a hash of the
- * full name, so that a token never moves to another entry in a later release.
+ * Makes a token (a name in messages) for each class or method of a generated list, such as {@code
+ * StartCmd}. One that would be too long or ambiguous ends in six hexadecimal digits of a hash of
+ * the full name, so that it does not depend on the order of the entries.
  */
 final class ListTokens {
 
@@ -22,7 +22,7 @@ final class ListTokens {
   private ListTokens() {}
 
   /**
-   * Returns the token of each entry, in the order of the entries.
+   * Returns each entry's token (its name in messages), in the order of the entries.
    *
    * @param reserved a token that no entry may get, such as {@code Other}
    */

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A class or a method in a generated list, before it gets its token.
+ * A class or a method in a list that is generated for a profile.
  *
  * @param name the full name, which is unique
- * @param words the words from which the token is made
+ * @param words the words from which its name in messages is made
  * @param keys what the profile lists for this entry: the class's name, or the hooks of the method
  */
 record Listed(String name, String words, List<String> keys, boolean isDeprecated) {

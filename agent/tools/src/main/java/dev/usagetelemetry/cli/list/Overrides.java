@@ -24,9 +24,9 @@ final class Overrides {
   /**
    * The overrides that have to be counted along with a method.
    *
-   * @param methods the overrides. Each call reaches exactly one of them, or the method itself.
-   * @param doubt the reason why some calls would be missed or counted twice, or null if the count
-   *     is exact
+   * @param methods the overrides; without a doubt, each call counts at exactly one of them or at
+   * the method itself
+   * @param doubt why some calls would be missed or counted twice, or null if the count is exact
    */
   record Found(List<MethodCode> methods, @Nullable String doubt) {}
 

@@ -84,8 +84,8 @@ public record NextSteps(String from, Map<String, String> steps) {
   }
 
   /**
-   * Returns the readable members of a type, grouped by the class that declares them. For a
-   * container, it returns the members of the element type.
+   * Returns the readable members of a type, grouped by the class that declares them, without the
+   * JDK's. For a container with a known element type, it returns that type's members.
    */
   private static List<NextSteps> of(JavaType type, ClassFiles classes) {
     var members = new DeclaredMembers(classes);

@@ -31,7 +31,6 @@ public final class LedgerCommand extends Command {
     VIEW,
     SEND;
 
-    /** Returns the name that users type after {@code ledger}. */
     @Override
     public String toString() {
       return word(this);

@@ -36,9 +36,10 @@ record LedgerMessage(
       Set.of(CycleOutcome.Kind.FAILED, CycleOutcome.Kind.NO_ENDPOINT, CycleOutcome.Kind.STOPPED);
 
   /**
-   * Returns all messages of a ledger in order. Lines that a power loss has truncated are skipped.
+   * Returns the messages of a ledger file in order. Lines that a power loss has truncated are
+   * skipped.
    *
-   * @throws Command.Failed if a line is not a ledger entry
+   * @throws Command.Failed if another line is not a valid entry
    */
   static List<LedgerMessage> in(List<LedgerLine> lines) {
     Map<String, LedgerMessage> messages = new LinkedHashMap<>();
@@ -105,9 +106,8 @@ record LedgerMessage(
   }
 
   /**
-   * Returns whether {@code ledger send} may send this message. That is so if it failed, was
-   * interrupted or had no endpoint, but not if an opt-out, a missing opt-in or a policy held it
-   * back.
+   * Returns whether {@code ledger send} may send this recorded message: sending it failed, was
+   * interrupted or had no endpoint. False for any other outcome, such as sent or opted out.
    */
   boolean mayBeSent() {
     return outcome.isEmpty()

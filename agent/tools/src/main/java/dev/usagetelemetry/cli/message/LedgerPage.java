@@ -50,10 +50,8 @@ record LedgerPage(String problem, List<Day> days, List<Dictionary> dictionaries)
     }
   }
 
-  /** A field whose value differs from that in the previous message. */
   record Change(String field, String was, String is) {}
 
-  /** Returns the HTML of the page. */
   static String of(List<LedgerMessage> messages, String problem) {
     var days = new TreeMap<String, List<Message>>();
     var products = new TreeSet<String>();

@@ -41,13 +41,11 @@ final class LedgerSending {
   private int sent;
   private int failed;
 
-  /**
-   * The failure that has made us stop sending for now, or null while the endpoint accepts messages.
-   */
+  /** The failure after which no more messages are tried; null until there is one. */
   private Outcome.@Nullable Failed pause;
 
   /**
-   * Prepares the sending.
+   * Prepares to send a ledger file's messages.
    *
    * @param process the environment variables and system properties of this machine
    * @param err receives a line for each failure
@@ -157,8 +155,8 @@ final class LedgerSending {
   }
 
   /**
-   * Returns whether every message was tried, which is not the case after the endpoint has asked for
-   * a pause.
+   * Returns whether every message was tried. False once the endpoint was unreachable or asked for a
+   * pause.
    */
   boolean isComplete() {
     return pause == null;

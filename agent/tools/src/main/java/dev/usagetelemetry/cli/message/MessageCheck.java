@@ -47,8 +47,7 @@ final class MessageCheck {
   }
 
   /**
-   * Removes unknown suffixes from versions, because early agents sent versions such as {@code
-   * 2.4.1-custom}.
+   * Cuts unknown suffixes off versions, since early agents sent such texts as {@code 2.4.1-custom}.
    */
   private static void shortenVersions(ObjectNode object) {
     for (var field : object.properties()) {

@@ -51,7 +51,7 @@ final class MessageReceiver implements AutoCloseable {
     return new MessageReceiver(server, workers);
   }
 
-  /** Returns the URL to give an agent as its {@code endpoint}. */
+  /** Returns the URL for an agent's {@code endpoint}. */
   URI address() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
   }

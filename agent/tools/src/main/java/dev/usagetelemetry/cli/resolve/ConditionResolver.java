@@ -95,7 +95,8 @@ final class ConditionResolver {
   }
 
   /**
-   * Resolves {@code a is CLASS}. If the class is missing, the condition is false and not an error.
+   * Resolves {@code a is CLASS} to a boolean, unless {@code a} is missing. A missing class is only
+   * recorded for later checks.
    */
   ResolvedType is(Expr.Is expr, @Nullable ResolvedType it) {
     resolver.notes().operands.put(expr.className(), testedClass(expr.className()));
@@ -151,7 +152,7 @@ final class ConditionResolver {
     return other == right ? Types.of(JavaType.BOOLEAN) : other;
   }
 
-  /** Resolves {@code a if c else b}. */
+  /** Resolves {@code a if c else b}, where {@code else b} is optional. */
   ResolvedType choice(Expr.Choice expr, @Nullable ResolvedType it) {
     if (condition(expr.condition(), it) instanceof Missing missing) {
       return missing;
@@ -176,7 +177,6 @@ final class ConditionResolver {
         && resolver.alternative(test.of(), it) instanceof Missing;
   }
 
-  /** Resolves an expression that must be a boolean. */
   ResolvedType condition(Expr expr, @Nullable ResolvedType it) {
     return values.condition(expr, resolver.resolve(expr, it));
   }

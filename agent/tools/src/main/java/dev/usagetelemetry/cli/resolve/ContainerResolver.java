@@ -104,7 +104,10 @@ final class ContainerResolver {
         : element;
   }
 
-  /** Resolves a function such as {@code count(a, b)}. It is enough if one argument resolves. */
+  /**
+   * Resolves a function such as {@code count(a, b)}. Missing arguments are skipped as long as one
+   * resolves, but an argument of {@code sum}, {@code min} or {@code max} must be numeric.
+   */
   ResolvedType aggregate(Expr.Aggregate aggregate, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
     for (var operand : aggregate.of()) {

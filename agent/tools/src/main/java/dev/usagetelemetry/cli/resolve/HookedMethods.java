@@ -43,8 +43,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns the types of the value that a hook captures, over all methods that it matches. The set
-   * is empty if the hook can never capture anything in this version.
+   * Returns the types of the value that a hook captures, over all methods that it matches; empty if
+   * it can capture nothing in this version.
    */
   public Set<JavaType> capturedTypes(Hook hook) {
     var taken = hook.countsUses() ? hook.valueToCapture().withoutClass() : hook.valueToCapture();
@@ -210,7 +210,10 @@ public final class HookedMethods {
         : null;
   }
 
-  /** Returns whether the hook captures {@code this} although all its methods are static. */
+  /**
+   * Returns whether the hook captures {@code this} although it matches only static methods, and at
+   * least one.
+   */
   private boolean takesNoObject(Hook hook) {
     return hook.valueToCapture().argument() == Taken.THIS
         && matchingMethods(hook).findAny().isPresent()

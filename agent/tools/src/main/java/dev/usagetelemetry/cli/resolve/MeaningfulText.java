@@ -24,8 +24,9 @@ public final class MeaningfulText {
   }
 
   /**
-   * Returns whether a value of this type can be a secret random id. A 32-bit number or an enum
-   * constant cannot, because it is easy to guess.
+   * Returns whether a value of this type can be a secret random id, as a string or a {@code long}
+   * can. A 32-bit number, a boolean and an enum are too easy to guess, and other objects need their
+   * own {@code toString}.
    */
   public boolean mayBeKey(JavaType type) {
     return type.equals(JavaType.NUMBER) || type.name().equals("java.lang.Long") || mayBeId(type);
@@ -39,8 +40,8 @@ public final class MeaningfulText {
   }
 
   /**
-   * Returns whether this type is a string, a path, a file, or a class with its own {@code
-   * toString}.
+   * Returns whether a value of this type may name a directory: it is a path, of unknown type, or an
+   * object with its own {@code toString}, such as a string or a file.
    */
   private boolean mayBeDirectory(JavaType type) {
     return classes.isA(type.name(), "java.nio.file.Path") || mayBeId(type);
@@ -73,8 +74,8 @@ public final class MeaningfulText {
   }
 
   /**
-   * Returns whether this type, a supertype or a subtype declares {@code toString}. An interface
-   * always counts, because its implementation may do so.
+   * Returns whether this type, a subtype or a supertype other than {@code Object} declares {@code
+   * toString}. An interface and a class that cannot be found always count.
    */
   private boolean hasMeaningfulToString(JavaType type) {
     return classes.find(type.name()).map(ClassShape::isInterface).orElse(true)

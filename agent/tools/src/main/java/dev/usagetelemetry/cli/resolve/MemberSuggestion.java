@@ -61,8 +61,8 @@ final class MemberSuggestion {
   }
 
   /**
-   * Returns whether a member with these types is worth suggesting. A profile cannot call a void
-   * method.
+   * Returns whether a member with these types is worth suggesting: it exists, and is neither void
+   * nor of unknown type.
    */
   private static boolean isThere(Set<JavaType> found) {
     return !found.isEmpty()

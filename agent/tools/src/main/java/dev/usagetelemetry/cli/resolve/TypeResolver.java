@@ -70,7 +70,6 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
     return hooked;
   }
 
-  /** Explains why a hook never fires in this version of the server. */
   public String whyMissing(Hook hook) {
     return new MissingHook(hook, hooked, classes).why();
   }
@@ -132,7 +131,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves the conditions that choose a token. The agent skips a condition that does not resolve.
+   * Resolves the conditions that choose a field's value, and combines those that resolve, since the
+   * agent skips the others.
    */
   public ResolvedType anyOf(List<Expr> conditions, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
@@ -142,7 +142,10 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
     return all;
   }
 
-  /** Returns the element types of the containers that an array of alternatives gives. */
+  /**
+   * Returns the element types of the containers that these alternative expressions give. A type
+   * that is no container is returned itself.
+   */
   public ResolvedType elementsOf(List<Expr> alternatives) {
     return withSeparateNotes(() -> firstOf(alternatives, null)) instanceof Types types
         ? containers.elementsOrSelf(types)
@@ -194,8 +197,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves without adding to the current notes. This is for a let or a container, whose problems
-   * are reported at its own place in the profile.
+   * Resolves without recording problems. This is for a named expression or a container, whose
+   * problems are reported at its own place in the profile.
    */
   private ResolvedType withSeparateNotes(Supplier<ResolvedType> resolving) {
     var outer = notes;

@@ -11,20 +11,20 @@ import java.util.jar.JarFile;
 
 /**
  * Classifies the jar of a {@code -javaagent} option in a server that {@code preview} or {@code
- * verify} has started. These commands mark their processes in {@code coredump_filter}, and only
- * newer releases of this agent take that mark as an opt-out.
+ * verify} has started. These commands opt their processes out through Linux's {@code
+ * coredump_filter}, which only newer releases of this agent obey.
  */
 enum AgentCopy {
   /** The jar is not this agent. */
   NONE,
   /**
-   * The jar is this agent, perhaps branded, in a release that takes the process mark of {@code
-   * preview} as an opt-out.
+   * The jar is a release of this agent that obeys the opt-out which {@code preview} and {@code
+   * verify} set in Linux's {@code coredump_filter}.
    */
   KNOWS_THE_MARK,
   /**
-   * The jar is an early release of this agent, which does not know the process mark and so might
-   * send.
+   * The jar is an early release of this agent that ignores the opt-out which {@code preview} and
+   * {@code verify} set in Linux's {@code coredump_filter}, and so might send.
    */
   IGNORES_THE_MARK,
   UNREADABLE;
@@ -33,8 +33,9 @@ enum AgentCopy {
   static final String PREMAIN = "dev/usagetelemetry/entry/Premain.class";
 
   /**
-   * Classifies a jar by searching its code for the mark's file name. The version number does not
-   * help, because builds with and without the mark have had the same version.
+   * Returns whether a jar is this agent and, if so, whether it obeys an opt-out in Linux's {@code
+   * coredump_filter}. It searches the code for that file's name, since builds with and without the
+   * feature have had the same version.
    */
   static AgentCopy in(Path file) {
     if (!Files.isRegularFile(file)) {

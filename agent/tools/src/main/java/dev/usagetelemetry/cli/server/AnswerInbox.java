@@ -45,7 +45,10 @@ final class AnswerInbox implements AutoCloseable {
     return remotePath;
   }
 
-  /** Creates an empty answer file that only the user of the JVM with this process id can access. */
+  /**
+   * Creates an empty, private answer file for the JVM with this process id: in that JVM's {@code
+   * /tmp} and owned by its user if possible, or else in our temporary folder.
+   */
   static AnswerInbox of(String pid) throws IOException {
     var serverTmp = Path.of("/proc", pid, "root", "tmp");
     if (!Files.isDirectory(serverTmp) || !Files.isWritable(serverTmp)) {

@@ -17,9 +17,9 @@ final class AttachFailure {
   private AttachFailure() {}
 
   /**
-   * Returns why we must not attach to this process, or an empty string if we may. The check is
-   * needed because attaching sends SIGQUIT, which kills a process that is not a JVM, and makes a
-   * JVM with attaching disabled print a thread dump.
+   * Returns why we must not attach to this process, or an empty string if we may. Attaching sends
+   * SIGQUIT, which kills most other programs, and makes a JVM with attaching disabled print a
+   * thread dump.
    */
   static String reasonBeforeAttaching(String pid) {
     var proc = Path.of("/proc", pid);

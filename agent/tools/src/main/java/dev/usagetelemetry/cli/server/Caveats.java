@@ -16,8 +16,8 @@ final class Caveats {
   private Caveats() {}
 
   /**
-   * Fails if the command is a program such as {@code systemctl} or {@code docker}, which has
-   * another process start the server. We could neither opt that server out nor stop it.
+   * Fails if the command is a program such as {@code systemctl} or {@code docker}, since a server
+   * that it starts can be neither opted out nor stopped from here.
    */
   static void refuseHandover(TypedCommand command) {
     var program = command.handover();

@@ -49,8 +49,8 @@ final class OutputComparison {
   }
 
   /**
-   * Returns whether the agent has printed this line. It searches the whole line, because Jetty's
-   * log joins several lines into one.
+   * Returns whether a line of the server's output looks as if the agent or its JVM option had
+   * caused it. It searches the whole line, because Jetty's log joins several lines into one.
    */
   private static boolean isOurs(String line, String ours) {
     var bare = line.strip();

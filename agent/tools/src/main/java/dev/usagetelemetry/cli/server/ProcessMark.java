@@ -21,19 +21,25 @@ import java.util.UUID;
  */
 final class ProcessMark implements AutoCloseable {
 
-  /** How much of the mark remains in a process after a script has cleared its environment. */
+  /**
+   * How well a started process stays opted out, and can be found, after a script has cleared its
+   * environment.
+   */
   enum Strength {
     /**
-     * The process has a filter value that only this run uses, so it is opted out and we can find
-     * it.
+     * The process inherits a {@code coredump_filter} value that only this run uses, so it is opted
+     * out and we can find it.
      */
     OWN_FILTER,
     /**
-     * The process is opted out, but we cannot find it by its filter value, because all unique
-     * values were taken by other runs.
+     * The process inherits a {@code coredump_filter} value that opts it out, but we cannot find it
+     * by that value, since other runs had taken all unique ones.
      */
     SHARED_FILTER,
-    /** No mark remains, because this system has no {@code coredump_filter}. */
+    /**
+     * Only environment variables identify the process and opt it out, since this system has no
+     * writable {@code coredump_filter}.
+     */
     VARIABLE_ONLY
   }
 
@@ -41,16 +47,17 @@ final class ProcessMark implements AutoCloseable {
   private static final String VARIABLE = "STARTED_COMMAND_MARK";
 
   /**
-   * Three bits of the filter that HotSpot does not change. Their seven nonzero combinations
-   * distinguish runs of {@code preview} and {@code verify} at the same time.
+   * Three bits of Linux's {@code coredump_filter} that HotSpot does not change. Their seven nonzero
+   * combinations distinguish simultaneous runs of {@code preview} and {@code verify}.
    */
   private static final int RUN_NUMBER_BITS = 0x32;
 
   private static final int SHARED = TrialMark.SET;
 
   /**
-   * The value of the marking variable. It is the same for all three runs of {@code verify}, because
-   * a server may print its environment, and the outputs are compared.
+   * The value of the environment variable that identifies the processes we start. It is the same
+   * for all three runs of {@code verify}, because a server may print its environment, and the
+   * outputs are compared.
    */
   private final String value = UUID.randomUUID().toString();
 
@@ -65,8 +72,9 @@ final class ProcessMark implements AutoCloseable {
   }
 
   /**
-   * Marks this process with a filter value that no other process has. If there is none, it uses the
-   * shared value.
+   * Sets this process's {@code coredump_filter} to a value that opts its children out: one that no
+   * other process has, or else a shared one. If the file cannot be set, only an environment
+   * variable identifies them.
    */
   static ProcessMark claim() {
     var original = ProcessFiles.own().text(FILTER).orElse("").strip();
@@ -123,7 +131,7 @@ final class ProcessMark implements AutoCloseable {
     return strength;
   }
 
-  /** Adds the marking variable to the environment of a command that we start. */
+  /** Adds a variable to a command's environment by which we can recognize its processes later. */
   void addTo(Map<String, String> environment) {
     environment.put(VARIABLE, value);
   }

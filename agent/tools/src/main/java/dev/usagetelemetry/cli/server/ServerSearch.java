@@ -19,8 +19,9 @@ final class ServerSearch {
   /** The ways in which we may get a message from the started server. */
   enum Way {
     /**
-     * Only from the temporary ledger file. We attach to a JVM only after the run has failed,
-     * because attaching makes Java 21 print a warning, which would disturb {@code verify}.
+     * Only from the temporary ledger file, to which the agent writes its messages. We attach to a
+     * JVM only after a failure, because that makes Java 21 print a warning, which would disturb
+     * {@code verify}.
      */
     LEDGER,
     LEDGER_OR_QUESTION
@@ -126,8 +127,8 @@ final class ServerSearch {
   }
 
   /**
-   * Returns whether waiting longer for a message is pointless, because the run must be aborted or
-   * no possible server can deliver a message.
+   * Returns whether waiting longer for a message is pointless: the run must be aborted, or each JVM
+   * that may be the server is known to deliver none.
    */
   boolean isExhausted() {
     var servers = possibleServers(running());
@@ -155,8 +156,9 @@ final class ServerSearch {
   }
 
   /**
-   * Returns why no message has come, if the user's command is to blame. It is empty if the profile
-   * may be the cause. This attaches to the JVMs, so call it only after the run has failed.
+   * Returns why no message has come, as far as the started JVMs show it; empty if they do not, as
+   * when the profile is the cause. This attaches to the JVMs, so call it only after the run has
+   * failed.
    */
   Optional<Cause> cause() {
     if (couldSend()) {

@@ -69,7 +69,6 @@ final class StartedCommand {
     return processes;
   }
 
-  /** Stops all processes of the command. */
   Ended end() throws InterruptedException {
     return end(each -> false);
   }

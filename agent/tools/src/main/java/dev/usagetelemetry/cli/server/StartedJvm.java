@@ -30,7 +30,6 @@ record StartedJvm(
    * ledger at once.
    */
   enum Change {
-    /** The script has changed nothing that we can see. */
     NONE(""),
     ENVIRONMENT_CLEARED("clears the environment (env -i, su -, sudo) with JAVA_TOOL_OPTIONS in it"),
     TOOL_OPTIONS_REMOVED("removes JAVA_TOOL_OPTIONS"),
@@ -185,16 +184,16 @@ record StartedJvm(
   }
 
   /**
-   * Returns whether the JVM may have this agent, which includes the case that we cannot see all its
-   * options.
+   * Returns whether the JVM may have this agent: our settings seem unchanged, one of its options
+   * attaches the agent, or we cannot see all its options.
    */
   boolean mayHaveAgent() {
     return change == Change.NONE || hasAgent() || agents.contains(AgentCopy.UNREADABLE);
   }
 
   /**
-   * Returns whether the JVM has an old release of the agent that is not opted out, because it
-   * ignores the process mark and has lost our opt-out variable.
+   * Returns whether the JVM has an old release of the agent that is not opted out: it ignores the
+   * opt-out in {@code coredump_filter}, and has lost our opt-out variable.
    */
   boolean couldSend() {
     return agents.contains(AgentCopy.IGNORES_THE_MARK) && !hasOptOutVariable;

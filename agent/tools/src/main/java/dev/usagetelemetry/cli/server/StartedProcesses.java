@@ -34,7 +34,6 @@ final class StartedProcesses {
     this.mark = mark;
   }
 
-  /** Registers the process of the command itself. */
   synchronized void add(ProcessHandle process) {
     known.add(process);
   }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 final class Trial implements AutoCloseable {
 
   /**
-   * This variable also opts out agents that are too old to know the process mark, and agents on
-   * systems without {@code coredump_filter}.
+   * The opt-out variable for the started command. It also reaches old agents that ignore the
+   * opt-out in {@code coredump_filter}, and systems without that file.
    */
   static final String OPT_OUT = "USAGE_TELEMETRY_OPTOUT";
 
@@ -71,7 +71,7 @@ final class Trial implements AutoCloseable {
   }
 
   /**
-   * Starts the command once, with the opt-out and the process mark.
+   * Starts the command once, with environment variables that opt it out and identify its processes.
    *
    * @throws Command.Failed if the program cannot be run
    */
@@ -145,8 +145,8 @@ final class Trial implements AutoCloseable {
       Runtime.getRuntime().removeShutdownHook(atShutdown);
       mark.close();
     } catch (IllegalStateException shuttingDown) {
-      // The JVM is shutting down, and the running shutdown hook still needs the mark to find the
-      // processes.
+      // The running shutdown hook still needs this process's coredump_filter value to find the
+      // started processes.
     }
   }
 }

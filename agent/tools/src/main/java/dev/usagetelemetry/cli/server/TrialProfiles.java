@@ -36,7 +36,7 @@ final class TrialProfiles {
   private final Path folder;
   private final List<File> files;
 
-  /** The profiles whose lists have been expanded, by their files. */
+  /** The profiles whose lists of subtypes and methods have been expanded, by their files. */
   private final Map<File, NamedProfile> finished = new HashMap<>();
 
   private List<Path> lastClassPath = List.of();
@@ -108,7 +108,10 @@ final class TrialProfiles {
     return String.join(File.pathSeparator, paths);
   }
 
-  /** Tries to expand all lists from this class path, and returns whether that has worked. */
+  /**
+   * Tries to expand the profiles' lists of subtypes and methods from this class path, and returns
+   * whether that has worked. An empty or unchanged class path is not tried.
+   */
   private boolean makeLists(List<Path> classPath) {
     if (classPath.isEmpty() || classPath.equals(lastClassPath)) {
       return false;
@@ -131,8 +134,8 @@ final class TrialProfiles {
   }
 
   /**
-   * Runs the user's script until its JVM has opened enough jars to expand the lists. There is no
-   * other way to learn a script's class path.
+   * Runs the user's command until its JVM has opened enough jars to expand the profiles' lists of
+   * subtypes and methods. There is no other way to learn a script's class path.
    */
   private void makeListsFromRunningJvm() throws IOException, InterruptedException {
     Progress.show("Starting the server once, to find its classes");

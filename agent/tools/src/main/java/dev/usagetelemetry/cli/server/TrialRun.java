@@ -146,7 +146,10 @@ final class TrialRun {
     return answer;
   }
 
-  /** Returns lines for an error message that say which of the profile's hooks have fired. */
+  /**
+   * Returns lines for an error message that say which of the profile's hooks have fired, or that no
+   * hooked class was loaded; an empty string if neither is known.
+   */
   private static String whyUnseen(List<JsonNode> answers) {
     for (var answer : answers) {
       if (answer.has("hooks")) {

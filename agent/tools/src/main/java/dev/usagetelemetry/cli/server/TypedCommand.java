@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 record TypedCommand(List<String> words) {
 
   /**
-   * The programs that have another process start a server. Such a server inherits neither our
-   * opt-out nor our process mark.
+   * The programs that have another process start a server, which then inherits nothing from us, not
+   * even the opt-out.
    */
   private static final String HANDOVER =
       "systemctl|systemd-run|service|rc-service|launchctl|supervisorctl"

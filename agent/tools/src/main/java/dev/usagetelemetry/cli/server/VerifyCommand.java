@@ -168,8 +168,8 @@ public final class VerifyCommand extends Command {
   }
 
   /**
-   * Fails the check if the run with the agent has any additional line, because we cannot tell who
-   * has printed it.
+   * Fails the check if the run with the agent has an additional line that is not recognizably the
+   * agent's.
    *
    * @param expected describes the agent's lines that are allowed in this stream
    */

@@ -37,12 +37,10 @@ final class VerifyReport {
   private final Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   private final List<Point> points = new ArrayList<>();
 
-  /** Records a check that has passed or failed. */
   void addCheck(boolean holds, String what) {
     points.add(new Point(holds ? CheckResult.SEEN : CheckResult.NOT_SO, what));
   }
 
-  /** Records a check that could not be made. */
   void addSkipped(String what) {
     points.add(new Point(CheckResult.NOT_SEEN, what));
   }

@@ -97,8 +97,8 @@ final class WatchedJvm {
   }
 
   /**
-   * Marks the JVM as unreachable, unless it is still starting. It is not asked again, because each
-   * failed attempt may take ten seconds.
+   * Records that the JVM is unreachable, unless it was first seen less than ten seconds ago. It is
+   * then not asked again, because each failed attempt may take ten seconds.
    */
   private void noteFailure(String why) {
     if (age().compareTo(ATTACH_GRACE_PERIOD) >= 0) {
