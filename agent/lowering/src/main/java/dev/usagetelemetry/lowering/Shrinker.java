@@ -8,8 +8,8 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * The build step that removes the names of local variables from the bundled libraries. These names
- * cost metaspace in the server, and no stack trace shows them.
+ * The build step that removes the names of local variables, which cost metaspace, from the bundled
+ * libraries.
  */
 public final class Shrinker {
 

@@ -12,13 +12,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tracks whether a value was computed from a text of the server. A hash of a name is a number too,
- * and enough lengths could reveal a name. So a profile can compare such a value, but cannot send it
- * as a number or a version.
- *
- * <p>Every step on the way to a value counts, not only the last one: {@code
- * hash(server.name).asLong()} calls an object that was made from a text. {@code capture} notes the
- * calls that received a text, {@code check} those that would receive one.
+ * Tracks whether a value was computed from a text of the server, in any step, as in {@code
+ * hash(server.name).asLong()}. Such a value could reveal a name, so a profile can compare it, but
+ * cannot send it as a number or a version.
  */
 public final class DerivedFromText {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a function and its arguments: {@code count(...)}, {@code static(a.b.C)}. */
+/** Parses a function call, such as {@code count(...)}. */
 final class FunctionReader {
 
   static final List<String> FUNCTIONS =
@@ -154,8 +154,8 @@ final class FunctionReader {
   }
 
   /**
-   * Parses the arguments of {@code static(...)}. Refuses JDK classes: their static members run
-   * programs, open connections and change the host application.
+   * Parses the arguments of {@code static(...)}. Refuses JDK classes, whose static members can run
+   * programs or change the host application.
    */
   private Expr staticMembers() throws ProfileException {
     var name = lexer.className();

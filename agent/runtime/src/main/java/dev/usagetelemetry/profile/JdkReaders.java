@@ -6,13 +6,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDK methods that a profile can call: those that return what an object already holds. This is
- * an allow-list, so that future JDK methods are refused. It also applies to a server's class that
- * overrides or implements a JDK method: a profile can read a server's map like any map, but cannot
- * start a server's thread.
- *
- * <p>Two packages share this table: {@code check} uses the names in class files, {@code capture}
- * the classes in the JVM.
+ * The JDK methods that a profile can call: those that return what an object already holds. It is an
+ * allow-list, so that future JDK methods are refused. It also applies to a server's overrides of
+ * JDK methods. Both the command {@code check} and the running agent use it.
  */
 public final class JdkReaders {
 

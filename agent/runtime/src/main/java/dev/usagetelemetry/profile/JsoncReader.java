@@ -10,10 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 
 /**
- * Parses JSON (RFC 8259) with {@code //} and {@code /* *}{@code /} comments. A duplicate key in an
- * object is an error, so that people need not know which one wins.
- *
- * <p>A test compares it with Jackson on generated documents: both accept and refuse the same.
+ * Parses JSON (RFC 8259) with line and block comments. A duplicate key in an object is an error, so
+ * that people need not know which one wins.
  */
 public final class JsoncReader {
 

@@ -8,9 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * Guesses from its name whether a method has side effects, as {@code stop}, {@code extensionStart}
- * and {@code getAndIncrement} have: a verb counts wherever the name has it, unless it is used as a
- * noun. The name decides only where nothing better does: {@code capture} reads the accessor of a
- * field whatever its name, and never calls a method that returns nothing.
+ * and {@code getAndIncrement} have. A verb counts anywhere in the name, unless it is used as a
+ * noun.
  */
 public final class MethodNames {
 

@@ -7,11 +7,7 @@ public final class ProfileException extends Exception {
 
   private final int line;
 
-  /**
-   * Creates the exception.
-   *
-   * @param line the line in the profile, from 1; 0 if there is none
-   */
+  /** Creates the exception for a line of the profile, from 1; 0 if there is none. */
   public ProfileException(int line, String problem) {
     super(ShownText.printable(problem));
     this.line = line;

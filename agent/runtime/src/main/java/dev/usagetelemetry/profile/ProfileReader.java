@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a whole profile, or refuses it with the line of the mistake. */
+/** Reads a profile, or refuses it with the line of the mistake. */
 public final class ProfileReader {
 
   static final List<String> KEYS =

@@ -3,9 +3,9 @@ package dev.usagetelemetry.profile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks texts that people see in a log or on a terminal: one line, without control characters. ESC
- * moves the cursor, a line feed forges a log line, U+202E reverses the text that follows. Settings,
- * profiles and file names are all checked here, since somebody else may have chosen them.
+ * Checks that a text from a setting, a profile or a file name is safe to show: one line, without
+ * control characters. ESC moves the cursor, a line feed forges a log line, and U+202E reverses the
+ * text that follows.
  */
 public final class ShownText {
 

@@ -104,11 +104,8 @@ public final class Precedence {
 
   /**
    * Returns the server that reports for this JVM. Blocks until a server has started and no server
-   * that outranks it can be expected any more.
-   *
-   * <p>Each round takes the best server that has started so far, and either settles on it or parks
-   * until the next check. The wait counts from the first start, even if a better server takes over,
-   * so that a chain of embedded servers does not add up its grace periods.
+   * that outranks it can be expected any more. The wait normally counts from the first start, so
+   * that a chain of embedded servers does not add up its grace periods.
    */
   public Server choose(Ticker ticker) throws IOException {
     var waitingSince = Ticker.NEVER;

@@ -183,11 +183,7 @@ public final class Profiles {
     return written == null ? get(id).header() : written;
   }
 
-  /**
-   * Returns the profile with this id.
-   *
-   * @throws IOException if there is none, or it cannot be read
-   */
+  /** Returns the profile with this id, and throws if there is none or it cannot be read. */
   public Profile get(String id) throws IOException {
     var operators = this.operators.get(id);
     if (operators != null) {

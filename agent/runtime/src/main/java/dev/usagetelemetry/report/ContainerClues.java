@@ -36,11 +36,8 @@ final class ContainerClues {
   private final ControlGroups groups;
 
   /**
-   * Creates the detector.
-   *
-   * @param environment the process's environment variables
-   * @param root the root of the file system; another folder in tests
-   * @param oshi whether the OSHI library detects a container
+   * Creates the detector. {@code root} is the file system's root or a test's folder, and {@code
+   * oshi} is the OSHI library's verdict.
    */
   ContainerClues(Map<String, String> environment, Path root, BooleanSupplier oshi) {
     this.environment = environment;

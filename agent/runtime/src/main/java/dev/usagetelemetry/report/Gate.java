@@ -17,13 +17,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what was read from a server into values that may be sent. It returns only the few types of
- * {@link Value}. Text from the server leaves only as a version, as a token that the profile lists,
- * or as a pseudonym. There is no way around this class: only it hands parts of a profile to a
- * {@link Message}.
- *
- * <p>An absent value gives empty. A value of the wrong type throws {@link ReadingFailed}, whose
- * message never contains the value.
+ * Turns what was read from a server into values that may be sent. Text from the server leaves only
+ * as a version, a token (a word that the profile lists) or a pseudonym. An absent value gives
+ * empty. A value of the wrong type throws {@link ReadingFailed}, whose message never contains the
+ * value.
  */
 final class Gate implements Reading.Visitor<Optional<MessagePart>> {
 

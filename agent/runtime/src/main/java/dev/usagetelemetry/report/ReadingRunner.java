@@ -18,15 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks that read from a server one after another, each on a thread that can be abandoned,
- * since a server's getter may wait for a lock that is never released. There is a timeout for each
- * task and a timeout for all together. Late results are ignored. A stuck task is not started again,
- * so a server in trouble has at most one abandoned thread per task.
+ * since a server's getter may hang. There is a timeout for each task and one for all together. A
+ * stuck task is not started again. Not thread-safe.
  *
- * <p>A late thread is not interrupted: the interrupt could hit the server's code while it reads one
- * of its files, and Java would then close the file. Instead, {@link AgentThread#isCancelled} ends
- * the task at the next element.
- *
- * <p>Not thread-safe: start a second collection only after the first has ended.
+ * <p>A late thread is not interrupted, since Java would then close a file that the server's code is
+ * reading. Instead, {@link AgentThread#isCancelled} ends the task at the next element.
  */
 final class ReadingRunner {
 

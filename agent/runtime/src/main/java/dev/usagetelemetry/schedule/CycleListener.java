@@ -44,11 +44,7 @@ public interface CycleListener {
 
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param why a few words that follow "not recorded:" in the log
-     */
+    /** Creates the exception. In the log, {@code why} follows "not recorded:". */
     public NotRecorded(String why, Throwable cause) {
       super(why, cause);
     }

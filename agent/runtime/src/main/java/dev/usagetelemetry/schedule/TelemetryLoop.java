@@ -13,13 +13,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main loop of the agent's thread. Once the server has started, it shows the disclosure, and
- * then runs a cycle whenever one is due. In between, it looks for deprecated features in use. No
- * failure in a cycle ends the loop. If the disclosure could not be shown, the loop tries again
- * before the next message, and sends nothing until it succeeds.
+ * The main loop of the agent's thread. It shows the disclosure, then creates each message when it
+ * is due, and in between looks for deprecated features in use. It sends nothing until the
+ * disclosure has been shown.
  *
  * <p>{@link #serverStopped}, {@link #serverStarted} and {@link #requestConsentCheck} are called on
- * the server's own threads; they set a field and never wait.
+ * the server's own threads, and return at once.
  */
 public final class TelemetryLoop implements Runnable {
 

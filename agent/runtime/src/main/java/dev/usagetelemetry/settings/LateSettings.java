@@ -18,10 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Handles the settings that come too late to set a value: a system property that the server sets
  * after premain, an argument of another copy of the agent, or a line in a file that either names.
  *
- * <p>A restriction takes effect. Any other setting is ignored, and gets a line for the log and for
- * the command {@code status}. If ignoring a setting could send what the operator meant to keep
- * back, nothing is sent. Most server starts have no such setting, and do not load this class. Not
- * thread-safe.
+ * <p>A restriction takes effect. Any other setting is ignored and logged. If ignoring it could send
+ * what the operator meant to keep back, nothing is sent. Not thread-safe.
  */
 public final class LateSettings {
 

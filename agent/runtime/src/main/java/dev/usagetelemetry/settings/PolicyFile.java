@@ -9,15 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the policy file of an organization. The agent looks for it at each start; {@link
- * PolicyReader} reads it.
+ * Finds an organization's policy file. The standard place comes first, so that an environment
+ * variable cannot replace a policy; the variable is for images that cannot have the file.
  *
- * <p>The standard place comes first, since a policy would be useless if an environment variable
- * could replace it. The variable is for images that cannot have the file.
- *
- * <p>It fails closed. The agent runs without a policy only if {@link Presence} proves that there is
- * no file. A file that cannot be seen, read or understood is a bad setting, and the agent stays
- * off. So is a variable that names a missing file.
+ * <p>A file that cannot be seen, read or understood keeps the agent off, and so does a variable
+ * that names a missing file.
  */
 final class PolicyFile {
 

@@ -29,12 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the agent inside the isolated class loader: reads the settings and the index of hooks, and
- * creates the {@link Watcher}. Runs when a server's class is first seen, on the thread that loads
- * it, or in premain if a setting must be read there. So it loads almost nothing and is silent,
- * unless a setting is bad.
+ * creates the {@link Watcher}. It runs in premain or while a server's class is loading, so it loads
+ * little and is silent, unless it fails.
  *
- * <p>It implements JDK interfaces because its caller is in another class loader: {@link #apply}
- * starts the agent, and {@link #get} then says why the agent stays off.
+ * <p>It implements JDK interfaces because its caller is in another class loader.
  */
 public final class Start
     implements BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>, Supplier<String> {

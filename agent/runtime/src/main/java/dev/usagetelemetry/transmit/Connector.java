@@ -50,11 +50,7 @@ final class Connector {
 
   /** Receives each socket before it connects, so that another thread can close it on a timeout. */
   interface SocketOwner {
-    /**
-     * Registers the socket, so that it can be closed from another thread.
-     *
-     * @throws IOException if the exchange is over and nothing may connect any more
-     */
+    /** Registers the socket, or throws if the exchange is already over. */
     void keep(Socket socket) throws IOException;
   }
 

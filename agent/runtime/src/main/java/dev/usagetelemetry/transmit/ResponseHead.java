@@ -114,7 +114,7 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
           return status;
         }
       } catch (NumberFormatException notAStatus) {
-        // Fall through to the exception for a response that is not HTTP.
+        // Fall through to the exception below.
       }
     }
     throw new SendingException(Kind.RESPONSE_NOT_HTTP);

@@ -67,10 +67,7 @@ public final class Transmission {
   }
 
   /**
-   * Creates a transmission from the given parts, for tests.
-   *
-   * @param timeout how long an attempt may take
-   * @param clock turns a date in {@code Retry-After} into a delay
+   * Creates a transmission for tests. The clock turns a date in {@code Retry-After} into a delay.
    */
   Transmission(
       Duration timeout, ProxySettings proxies, Clock clock, Tls tls, SwallowedErrors swallowed) {

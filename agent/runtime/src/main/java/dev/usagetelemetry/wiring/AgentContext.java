@@ -37,10 +37,8 @@ public final class AgentContext {
   private volatile boolean hasGivenWay;
 
   /**
-   * Creates the context, with no server yet.
-   *
-   * @param process the current system properties and environment variables
-   * @param copies the arguments of each copy of the agent in this JVM; the list grows
+   * Creates the context. {@code copies} is the growing list of the arguments of each copy of the
+   * agent in this JVM.
    */
   public AgentContext(
       Settings settings,

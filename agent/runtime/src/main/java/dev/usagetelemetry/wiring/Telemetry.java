@@ -32,11 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The agent's main thread, which begins when a server first starts. It finds out which server this
- * JVM is, and sets up the reporting for it.
- *
- * <p>It loads only the classes that a start needs: those that choose the server, check consent,
- * disclose and log. The classes that read a server, and create and send messages, load with the
- * first report. Every class counts, so this code uses no lambdas (contributing/decisions/0012).
+ * JVM is, and sets up the reporting for it. To load few classes during the server's start, this
+ * code uses no lambdas (contributing/decisions/0012).
  */
 public final class Telemetry implements Runnable {
 

@@ -42,12 +42,10 @@ public abstract class Command implements Callable<Integer> {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the writer for the command's result. */
   protected final PrintWriter out() {
     return spec.commandLine().getOut();
   }
 
-  /** Returns the writer for hints and errors. */
   protected final PrintWriter err() {
     return spec.commandLine().getErr();
   }

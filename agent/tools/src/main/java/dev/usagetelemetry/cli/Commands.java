@@ -25,11 +25,8 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /**
- * Runs {@code java -jar usage-telemetry-agent.jar COMMAND}.
- *
- * <p>The annotation lists all commands for shell completion and the manual pages. At run time,
- * Picocli gets only the requested command, because preparing all of them would take 0.2 seconds
- * longer.
+ * Runs {@code java -jar usage-telemetry-agent.jar COMMAND}. Picocli gets only the requested
+ * command, because preparing all of them would take 0.2 seconds longer.
  */
 @picocli.CommandLine.Command(
     name = Commands.NAME,

@@ -27,12 +27,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a profile against the class files of one or more versions of its server.
- *
- * <p>A name that no version has is an error, unless the profile offers an alternative in an array
- * or tests the name with {@code exists}. A value of the wrong type is an error too. A name that
- * only some versions have is also reported, because a renamed member looks like that, and only a
- * person can tell. If the class files do not give an object's type, the check prints a note.
+ * Checks a profile against the class files of one or more versions of its server. A value of the
+ * wrong type is an error. So is a name that no version has, unless the profile offers an
+ * alternative or tests it with {@code exists}. A name that only some versions have is reported too,
+ * since it may have been renamed.
  */
 public final class ProfileCheck {
 

@@ -48,7 +48,6 @@ public final class ClassFiles {
     return new ClassFiles(ClassPath.of(places));
   }
 
-  /** Returns the class path, which also has the manifests and properties files. */
   public ClassPath path() {
     return path;
   }

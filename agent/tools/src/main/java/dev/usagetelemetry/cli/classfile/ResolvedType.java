@@ -73,7 +73,6 @@ public sealed interface ResolvedType {
    */
   sealed interface Missing extends ResolvedType {
 
-    /** Returns the reason as a phrase for the user. */
     String why();
 
     /** The result for an empty list of alternatives. */

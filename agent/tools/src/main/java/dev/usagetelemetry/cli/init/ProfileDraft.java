@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Drafts a first profile from a server's class: where the server starts and stops, its version, its
- * flags and its containers. A comment on each guess says what it is based on. The draft always
- * passes {@code check}, but its author must still decide whether it makes sense.
+ * flags and its containers. It includes only guesses that {@code check} accepts.
  */
 public final class ProfileDraft {
 

@@ -37,9 +37,8 @@ final class AnnotatedMethods {
   private final Consumer<String> notes;
 
   /**
-   * Creates the search.
-   *
-   * @param notes receives a line for each method whose calls cannot be counted correctly
+   * Creates the search. {@code notes} receives a line for each method whose calls cannot be counted
+   * correctly.
    */
   AnnotatedMethods(ClassFiles classes, Scope scope, Hook.Point point, Consumer<String> notes) {
     this.classes = classes;

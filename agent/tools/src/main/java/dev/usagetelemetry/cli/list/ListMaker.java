@@ -20,11 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Expands the phrases {@code subtypes of ...} and {@code methods with ...} in a profile into
- * explicit lists, taken from the server's classes.
- *
- * <p>The result is an ordinary profile, so the agent, the documents and the schema need not know
- * about these phrases. Everything else in the profile is left as it is, even mistakes, which the
- * profile reader reports later.
+ * explicit lists, taken from the server's classes. The result is an ordinary profile. Other
+ * mistakes in it are left for the profile reader.
  */
 public final class ListMaker {
 

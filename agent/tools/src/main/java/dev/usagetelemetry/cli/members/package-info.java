@@ -1,4 +1,4 @@
-/** The command {@code members}, which lists the fields and getters that a profile can read. */
+/** The command {@code members}, which lists what a profile can read. */
 @NullMarked
 package dev.usagetelemetry.cli.members;
 

@@ -26,13 +26,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the expressions of a profile against the class files of one version of a server. The
- * result for an expression is either the types that its value can have, or the reason why it has no
- * value. Problems that do not end the resolution are collected in {@link ResolutionNotes}.
+ * Resolves the expressions of a profile against the class files of one version of a server, to the
+ * types that a value can have or the reason why it has none. Other problems are collected in {@link
+ * ResolutionNotes}.
  *
- * <p>This class resolves names and alternatives itself, and hands each other kind of expression to
- * the resolver for that kind. In all methods, the parameter {@code it} is the type of the current
- * element inside {@code [where ...]}, or null elsewhere.
+ * <p>In all methods, {@code it} is the type of the current element inside {@code [where ...]}, or
+ * null elsewhere.
  */
 public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedType> {
 

@@ -27,10 +27,8 @@ final class AnswerInbox implements AutoCloseable {
   private final Path remotePath;
 
   /**
-   * Wraps an existing file.
-   *
-   * @param localPath the file's path as this process sees it
-   * @param remotePath the file's path as the other JVM sees it
+   * Wraps a file that this process sees at {@code localPath}, and the other JVM at {@code
+   * remotePath}.
    */
   AnswerInbox(Path localPath, Path remotePath) {
     this.localPath = localPath;

@@ -88,7 +88,6 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** Returns the running processes of the current run. */
   List<ProcessHandle> running() throws InterruptedException {
     var running = processes.running();
     throwIfAborted();

@@ -38,9 +38,8 @@ final class WatchedJvm {
   private @Nullable String unreachable;
 
   /**
-   * Starts to track a JVM.
-   *
-   * @param program the process's {@link ProcessFiles#program} when it was inspected
+   * Starts to track a JVM. {@code program} is its command line and environment when it was
+   * inspected.
    */
   WatchedJvm(ProcessHandle process, String program, StartedJvm seen) {
     this.process = process;
