@@ -16,7 +16,6 @@ final class Bounds {
 
   private Bounds() {}
 
-  /** Accepts a port number, or 0 for any free port. */
   static final class Port implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {
@@ -24,7 +23,6 @@ final class Bounds {
     }
   }
 
-  /** Accepts an integer that is not negative. */
   static final class Count implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String value) {

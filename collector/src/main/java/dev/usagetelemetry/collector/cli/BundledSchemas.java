@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the schemas and profiles that the build has put into the jar. */
+/**
+ * Reads the schemas and other facts about built-in products that the build has put into the jar.
+ */
 public final class BundledSchemas {
 
   private BundledSchemas() {}

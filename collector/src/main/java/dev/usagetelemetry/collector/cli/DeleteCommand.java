@@ -94,8 +94,8 @@ final class DeleteCommand implements Callable<Integer> {
   private boolean isConfirmed;
 
   /**
-   * Accepts only a complete UUID as a receipt. {@link UUID#fromString} would read a truncated
-   * receipt as a different UUID.
+   * Accepts only a complete UUID as a receipt (the id by which a message can be deleted). {@link
+   * UUID#fromString} would read a truncated one as a different UUID.
    */
   static final class Receipt implements ITypeConverter<UUID> {
     @Override

@@ -68,7 +68,6 @@ final class GracefulShutdown implements AutoCloseable {
     }
   }
 
-  /** Blocks until the command is asked to stop. */
   void await() throws InterruptedException {
     stopRequested.await();
   }

@@ -59,8 +59,8 @@ final class LiveFolder {
     this.inputs =
         new LiveInputs(known.reloaded(data, metrics), choice, figures.releases(), metrics, clock);
     this.rules = figures.rules(inputs.state().all());
-    // The archive gets all products, not just those in --products, so that days stored earlier for
-    // other products are still packed and expired.
+    // The archive gets all products, not just those in --products, so that other products' stored
+    // days are still converted to Parquet and expired.
     this.archive = new Archive(data, inputs.state().all());
     this.deletions = new FileWatch(List.of(data.deletionMark()));
   }
@@ -74,7 +74,8 @@ final class LiveFolder {
   }
 
   /**
-   * Starts the background tasks that pack and expire days, renew the page and reload changed files.
+   * Starts the background tasks that convert days to Parquet, remove expired days, renew the page
+   * and reload changed files.
    *
    * @param isReady whether messages can be stored, for the health check
    * @return a supplier of the documents that the server currently serves

@@ -48,7 +48,6 @@ public final class Main implements Runnable {
 
   Main() {}
 
-  /** Provides the version from the jar's manifest for {@code --version}. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -110,7 +109,6 @@ public final class Main implements Runnable {
     }
   }
 
-  /** Builds the command line with all commands and their error handlers. */
   static CommandLine commandLine() {
     return new WithOptionsFiles()
         .setExpandAtFiles(false)

@@ -47,17 +47,14 @@ final class ProductOptions {
     }
   }
 
-  /** Returns the schema files from {@code --schema}, each with the id of its product. */
   List<NamedSchema> schemas() {
     return given.stream().map(Given::named).toList();
   }
 
-  /** Returns the built-in products plus the products from {@code --schema}. */
   Products products() throws IOException {
     return Products.withNamed(BundledSchemas.read(), schemas());
   }
 
-  /** Returns the ids of the products from {@code --schema}. */
   List<String> ids() {
     return schemas().stream().map(NamedSchema::id).distinct().toList();
   }

@@ -88,7 +88,6 @@ final class PublishCommand implements Callable<Integer> {
       })
   private List<Rule> alerts = List.of();
 
-  /** Parses a value of {@code --alert}, such as {@code dip=30%}. */
   static final class AlertRule implements ITypeConverter<Rule> {
     @Override
     public Rule convert(String typed) {
@@ -113,7 +112,7 @@ final class PublishCommand implements Callable<Integer> {
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
             : figures(data, products, policy);
     // Write the "What we collect" page of each product from --schema even if it has no figures yet,
-    // because the agent's disclosure text links to that page.
+    // because the agent's text in the server's log links to that page.
     Publication.writeDictionaries(known.ids(), choice.of(products), policy.withServices(), to);
     Publication.write(figures, products, to);
     Publication.writeNotices(

@@ -44,7 +44,6 @@ final class ReleaseOptions {
               + " Name a product for records that name no package. Repeatable.")
   private List<Source> advisories = new ArrayList<>();
 
-  /** Parses a value of {@code --advisories}, which is {@code PATH} or {@code PRODUCT=PATH}. */
   static final class AdvisorySource implements ITypeConverter<Source> {
     @Override
     public Source convert(String typed) {

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 final class Reloaded<T> {
   private static final Logger LOG = LoggerFactory.getLogger(Reloaded.class);
 
-  /** Computes the value from its files. */
   interface Reader<T> {
     /**
      * Reads the files, and throws if any is broken.

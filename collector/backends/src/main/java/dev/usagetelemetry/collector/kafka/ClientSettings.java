@@ -51,7 +51,6 @@ public final class ClientSettings {
     return new ClientSettings(topic, ofFile, plugins);
   }
 
-  /** Returns a copy of these settings with another consumer group. */
   public ClientSettings inGroup(String group) {
     var all = new HashMap<>(ofFile);
     all.put("group.id", group);
@@ -59,8 +58,8 @@ public final class ClientSettings {
   }
 
   /**
-   * Adds the OAuth token URL to Kafka's allowlist, a system property without which the client
-   * refuses to call that URL. That is safe, because only the operator can set the URL.
+   * Sets Kafka's allowlist of OAuth token URLs to this URL, unless that system property is already
+   * set. The client refuses any other URL. That is safe, because only the operator can set the URL.
    */
   private static void allowTokenUrl(@Nullable String url) {
     if (url != null && System.getProperty(ALLOWED_URLS) == null) {
@@ -72,7 +71,6 @@ public final class ClientSettings {
     return topic;
   }
 
-  /** Creates a Kafka client from its properties. */
   interface ClientFactory<T> {
     T with(Map<String, Object> settings);
   }

@@ -21,7 +21,8 @@ final class ClockWatch implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * Starts a daemon thread that calls {@code whenSetBack} each time the system clock is set back.
+   * Starts a daemon thread that calls {@code whenSetBack} each time the system clock is set back by
+   * more than five seconds.
    */
   ClockWatch(Runnable whenSetBack) {
     var first = clockOffset();

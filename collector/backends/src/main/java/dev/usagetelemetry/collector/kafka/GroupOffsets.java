@@ -33,7 +33,10 @@ final class GroupOffsets {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
 
-  /** The first line of the note in a commit's metadata. Stores up to 1.1.0 wrote no note. */
+  /**
+   * The first line of the metadata that a data folder adds to its Kafka commits. Releases up to
+   * 1.1.0 added none.
+   */
   private static final String FORMAT = "usage-telemetry 1";
 
   /**
@@ -143,8 +146,8 @@ final class GroupOffsets {
   private Optional<TopicPosition> ownPosition(String topicId) throws NotStored, IOException {
     var own = store.position();
     if (own.isEmpty() && store.hasOwnPosition() && noteOfGroup().isPresent()) {
-      // The group's note was written by a folder that had its own offsets. This folder has none, so
-      // it is an older backup, and must read the topic from the start.
+      // The group's commit metadata shows that a folder with its own offsets made it. This folder
+      // has none, so it is an older backup, and must read the topic from the start.
       return Optional.of(TopicPosition.NONE);
     } else if (own.filter(position -> position.isOnlyOfOtherTopicsThan(topicId)).isPresent()) {
       logOnce(
@@ -169,8 +172,8 @@ final class GroupOffsets {
   }
 
   /**
-   * Commits the consumer's offsets if they or the note of deletions have changed. Call this only
-   * when all messages read so far are stored.
+   * Commits the consumer's offsets, with the store's deletions as metadata, if either has changed.
+   * Call this only when all messages read so far are stored.
    */
   void commit() throws IOException {
     var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();

@@ -49,7 +49,6 @@ public final class Progress {
     completeAt = at;
   }
 
-  /** Returns whether any message was stored since this process started. */
   boolean hasStored() {
     return hasStored;
   }

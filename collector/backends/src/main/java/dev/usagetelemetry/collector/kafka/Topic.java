@@ -12,7 +12,6 @@ public record Topic(String brokers, String name) {
   private static final Pattern WRITTEN =
       Pattern.compile("kafka:([^/,]+:\\d+(?:,[^/,]+:\\d+)*)/([A-Za-z0-9._-]{1,249})");
 
-  /** Parses {@code kafka:HOST:PORT,HOST:PORT/TOPIC}. */
   public static Topic of(String text) {
     var written = WRITTEN.matcher(text);
     if (!written.matches()) {

@@ -77,7 +77,6 @@ public final class TopicReader {
     }
   }
 
-  /** Asks {@link #run} to return. */
   public void stop() {
     stopped.countDown();
   }

@@ -148,8 +148,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   }
 
   /**
-   * Does nothing, because OpenSearch needs no packing of past days, and its administrator removes
-   * old documents.
+   * Does nothing, because OpenSearch needs no conversion of past days, and its administrator
+   * removes old documents.
    */
   @Override
   public void begin(LocalDate day) {}

@@ -20,7 +20,6 @@ public enum AffectedStatus {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the answer to "is it affected?". */
   public Ternary isAffected() {
     return switch (this) {
       case AFFECTED -> Ternary.YES;

@@ -69,8 +69,8 @@ final class Attribution {
 
   /**
    * Returns whether a source looks like a download, which goes stale, rather than records that the
-   * user maintains. The user's own records are only about the product named for the source, or
-   * about products that the user has added.
+   * user maintains. It does if it has a response of OSV's API, or a record about other software
+   * than the user's own products or the one named for the source.
    */
   private boolean isDownload(OsvFiles.Contents contents) {
     var id = idOf(contents.source());

@@ -60,9 +60,9 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * Returns the combined support of a node's parts on a day. It is ended if the support of any part
-   * has ended, and unknown if a part that {@link #needsDates needs dates} lacks them, or if no part
-   * has dates.
+   * Returns the combined support of a node's product, components and libraries on a day. It is
+   * ended if any of them has ended. Otherwise it is unknown if one that {@link #needsDates needs
+   * dates} lacks them, or if none has dates.
    */
   public Support supportOf(List<RunningVersion> parts, LocalDate day) {
     return parts.stream()
@@ -89,9 +89,8 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * Returns the advisories and the support status of each part of one node on a day.
-   *
-   * @param parts the node's product, followed by its components and libraries
+   * Returns the advisories and the support status on a day for a node's product, components and
+   * libraries, which {@code parts} lists in that order.
    */
   public NodeRisk riskOf(List<RunningVersion> parts, LocalDate day) {
     return new NodeRisk(parts.stream().map(part -> riskOf(part, day)).toList());

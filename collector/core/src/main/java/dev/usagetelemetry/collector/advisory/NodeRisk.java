@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The advisories and the support status of each part of one node. If any part could not be checked,
- * the node never counts as unaffected.
+ * The advisories and the support status of the software on one node. If any of it could not be
+ * checked, the node never counts as unaffected.
  *
  * @param parts the node's product, followed by its components and libraries
  */
@@ -31,8 +31,8 @@ public record NodeRisk(List<Part> parts) {
   }
 
   /**
-   * Returns the advisories of all parts, most severe first. An advisory that affects several parts
-   * appears once, with the packages of all of them.
+   * Returns the advisories of the node's product, components and libraries, most severe first. One
+   * that affects several of them appears once, with all their packages.
    */
   public List<Advisory> advisories() {
     var byId = new LinkedHashMap<String, Advisory>();

@@ -19,7 +19,6 @@ final class OsvZip {
   private static final int MAX_PACKED_MIB = 128;
   private static final int MAX_UNPACKED_MIB = 1024;
 
-  /** Receives the name and the text of each file in the zip. */
   interface Reader {
     void read(String name, String text) throws IOException;
   }

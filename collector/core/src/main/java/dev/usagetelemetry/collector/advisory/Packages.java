@@ -40,8 +40,8 @@ final class Packages {
         add(product.id(), product.packages());
         named.add(product.id());
       } else if (stock != null) {
-        // An earlier release wrote this schema of a built-in profile without packages, so use the
-        // packages of the built-in profile.
+        // An earlier release wrote this schema of a built-in product without packages, so use the
+        // built-in list.
         add(product.id(), stock.packages());
       } else {
         lacking.add(product.id());

@@ -18,7 +18,8 @@ public record RunningVersion(String id, String version) {
       new RunningVersion("parts whose versions were dropped", "");
 
   /**
-   * A placeholder for the components of a node whose policy removed that section from its message.
+   * A placeholder for the components of a node whose organization's policy withholds them from its
+   * messages.
    */
   public static final RunningVersion WITHHELD = new RunningVersion("withheld components", "");
 
@@ -31,8 +32,8 @@ public record RunningVersion(String id, String version) {
   }
 
   /**
-   * Returns whether a real version was reported. A version of only zeros does not count, because an
-   * agent sends that when it cannot read the version.
+   * Returns whether a version was reported that is not only zeros, which an agent sends when it
+   * cannot read the version.
    */
   public boolean hasVersion() {
     return isReported()

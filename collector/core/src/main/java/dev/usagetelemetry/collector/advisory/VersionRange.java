@@ -32,7 +32,6 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
     LAST_AFFECTED
   }
 
-  /** The upper end of a range. */
   public record End(PlacedVersion version, Kind kind) {
 
     static final Comparator<@Nullable End> ORDER =

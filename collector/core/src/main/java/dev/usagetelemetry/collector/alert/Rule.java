@@ -100,9 +100,8 @@ public record Rule(Kind kind, int percent) {
   }
 
   /**
-   * Checks for a drop if the last day has too few installations for its nodes to be shown. Those
-   * nodes may still be many, so the installations of a week earlier are compared with the most
-   * installations that can be left.
+   * Checks for a drop if the last day has too few installations for its nodes to be shown. It
+   * compares the installations of a week earlier with the most that a hidden group can have.
    */
   private Optional<String> collapsed(ProductFigures product, Threshold threshold) {
     return product.chart("installations").map(Point::of).orElse(List.of()).stream()

@@ -55,8 +55,8 @@ public final class Installations {
   }
 
   /**
-   * Returns whether most installations have lasting ids. If not, the count for several days is a
-   * range.
+   * Returns whether most installations have ids that survive a restart. If not, the count for
+   * several days is a range.
    */
   public boolean haveLastingIds() {
     return haveLastingIds;
@@ -86,8 +86,8 @@ public final class Installations {
 
   /**
    * Returns the number of active installations that are not short-lived. Without ids, a server that
-   * has just restarted looks short-lived, so the result is raised to the highest daily estimate of
-   * the week.
+   * has just restarted looks short-lived, so the result is raised to the week's highest daily
+   * estimate, but not above all active installations.
    */
   public Estimate lasting(ActiveInstallations active) {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());
@@ -122,8 +122,8 @@ public final class Installations {
   }
 
   /**
-   * Counts the installations of a span if most have lasting ids. The few without ids are assumed to
-   * come and go at the same rate as the others.
+   * Counts the installations of a span if most have ids that survive a restart. The others are
+   * assumed to come and go at the same rate.
    */
   private double byIds(DaySpan span, Population population, NodesWithoutIds nameless) {
     var withIds = sum(span, day -> named(day, Population.IN_USE));

@@ -17,8 +17,8 @@ final class JoinedIds {
   private Starts starts = new Starts(0, 0);
 
   /**
-   * Adds the counts for one period of ids: the installations seen in each span within it, and the
-   * starts in the whole period.
+   * Adds the counts of one period in which ids stay the same: the installations seen in each span
+   * within it, and the server starts in the whole period.
    */
   void add(Map<DaySpan, Seen> more, Starts started) {
     parts.putAll(more);

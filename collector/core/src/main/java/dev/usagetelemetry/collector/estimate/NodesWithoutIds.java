@@ -60,8 +60,8 @@ final class NodesWithoutIds {
     """;
 
   /**
-   * The probability q of the class comment: that a restart and the old process's report both fall
-   * into a day's first 23 hours.
+   * The probability that a server's restart and its old process's daily report both fall into a
+   * day's first 23 hours.
    */
   private static final double IN_TIME = Math.pow(23.0 / 24, 2);
 
@@ -116,7 +116,8 @@ final class NodesWithoutIds {
   record Bounds(NodesWithoutIds fewest, NodesWithoutIds most) {}
 
   /**
-   * Reads the messages without lasting ids once, and makes both the lower and the upper estimate.
+   * Reads the messages whose ids do not survive a restart, and makes both the lower and the upper
+   * estimate of their installations.
    */
   static Bounds read(Messages messages) throws SQLException {
     var rows = messages.dailyUnlinked(AgesOfDay.class, messages.span(), DAYS);
@@ -159,8 +160,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns the number of processes that had been up for a day and become long-running. If the
-   * later days are not stored yet, as many processes are assumed to end early as a week before.
+   * Returns the number of a day's processes that had been up for a day and go on to run for at
+   * least four days. If the later days are not stored yet, as many are assumed to end early as a
+   * week before.
    */
   private double oldAndLongRunning(LocalDate day) {
     var ages = days.getOrDefault(day, Ages.NOBODY);
@@ -173,8 +175,8 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns how many of a day's processes of one age ended before they became long-running. The
-   * result is empty if the later days that would show it are not stored.
+   * Returns how many of a day's processes of one age ended before they were four days old, or three
+   * if only that is known. The result is empty if the days that would show it are not stored.
    */
   private OptionalDouble endingEarly(LocalDate day, int age) {
     var ages = days.get(day);
@@ -216,8 +218,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns the number of servers in real use, without test runs, by the formula in the class
-   * comment. If the following days are not stored, earlier days are used instead.
+   * Estimates a day's servers without test runs: those that had been up for a day, plus the
+   * restarted ones whose old process did not report on that day. If the following days are not
+   * stored, earlier days are used instead.
    */
   private double inUse(LocalDate day, Ages ages) {
     var next = days.get(day.plusDays(1));

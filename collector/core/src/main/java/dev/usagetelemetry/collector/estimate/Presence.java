@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Counts the installations with lasting ids in any number of spans within one period of ids. Each
- * installation has a bit for each day on which it reported, so a span is a bit mask.
+ * Counts the installations whose ids survive a restart, in any number of spans within one period in
+ * which ids stay the same. Each installation has a bit for each day on which it reported, so a span
+ * is a bit mask.
  */
 final class Presence {
 
@@ -49,7 +50,7 @@ final class Presence {
       WHERE (days & bits) <> 0 GROUP BY 1, 2
       """;
 
-  /** The number of days at the end of a period that an installation must miss to count as gone. */
+  /** An installation counts as gone if it misses this many last days before all ids change. */
   private static final int DAYS_UNTIL_GONE = 2;
 
   /**

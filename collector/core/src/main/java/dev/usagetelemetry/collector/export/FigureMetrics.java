@@ -34,7 +34,6 @@ public final class FigureMetrics {
 
   private FigureMetrics() {}
 
-  /** Returns the metrics of all products as one text. */
   public static String text(Figures figures) {
     var lines = new FigureMetrics();
     lines.declare(DAY);

@@ -29,11 +29,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param made the day on which the figures were computed
  * @param threshold the number of installations that a group needs to be shown
- * @param fleet a table of all products side by side; null unless nothing is hidden
+ * @param fleet a table of all products side by side; null if small groups are hidden or no product
+ * is active
  * @param products the products that have, or once had, enough installations
  * @param inventory the figures of all products together; null if there is no active product
  * @param notes sentences about data that is missing from these figures
- * @param services the table of services; null without {@code --own-fleet}
+ * @param services the table of services; null without {@code --own-fleet} or an active product
  * @param knowledge the dates of the advisories and of the support data
  */
 public record Figures(
@@ -45,7 +46,6 @@ public record Figures(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Services services,
     @JsonIgnore Knowledge knowledge) {
-  /** Creates figures without notes, services, advisories or support data. */
   public Figures(
       LocalDate made,
       Threshold threshold,

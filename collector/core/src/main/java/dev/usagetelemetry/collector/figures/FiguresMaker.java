@@ -57,8 +57,8 @@ public final class FiguresMaker {
       gaps.put(product.id(), own);
       DayNotes.damaged(product, own).ifPresent(notes::add);
     }
-    // The gaps of all products count for the whole fleet, even if a product has no readable day and
-    // therefore no figures.
+    // A product's unreadable days count for the whole fleet, even if it has no readable day and so
+    // no figures.
     var gapsOfFleet = Gaps.union(gaps.values());
     var services = new ServicesMaker(products, policy, today, gapsOfFleet);
     try (var database = DuckDb.inMemory(data.scratch())) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param ids the pseudonyms that identify the whole cluster
  * @param leader the pseudonym of the cluster's leader
- * @param members the list of the pseudonyms in the message's gossip
+ * @param members the list of the members' pseudonyms
  * @param memberCount the length of that list, or NULL if it is empty
  * @param size the number of nodes that the message states
  * @param state the node's role, such as Leader
@@ -88,8 +88,8 @@ record ClusterFields(
   }
 
   /**
-   * Returns an SQL condition that is true if the node's role is neither leader nor standalone, such
-   * as follower or client.
+   * Returns an SQL condition that is true for a follower, a candidate, a read-only replica or a
+   * client.
    */
   String follows() {
     return isIn("Follower", "Candidate", "ReadOnlyReplica", "Client");
@@ -104,8 +104,8 @@ record ClusterFields(
   }
 
   /**
-   * Returns an SQL expression for the size of the cluster, which is at least 1. Gossip may list
-   * only some members, and a stated size may count only voting members, so the larger number is
+   * Returns an SQL expression for the size of the cluster, which is at least 1. A message may list
+   * only some members, and its stated size may count only voting members, so the larger number is
    * used.
    */
   String knownSize() {

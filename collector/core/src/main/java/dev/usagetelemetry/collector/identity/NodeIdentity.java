@@ -59,8 +59,8 @@ public final class NodeIdentity {
   }
 
   /**
-   * Guesses whether a product has leaders and workers, for a schema that does not say so. That is
-   * assumed if most followers do not know the size of their cluster.
+   * Guesses whether only the leader counts for a cluster of this product, for a schema that does
+   * not say so. That is assumed if most followers do not know the size of their cluster.
    */
   private static boolean hasWorkers(Product product, ClusterFields fields, Relation messages)
       throws SQLException {
@@ -75,8 +75,8 @@ public final class NodeIdentity {
   }
 
   /**
-   * Returns a copy that ignores the members which messages list. Gossip is by far the slowest
-   * column to read.
+   * Returns a copy that ignores the cluster members that messages list (column {@code gossip}),
+   * which are by far the slowest to read.
    */
   public NodeIdentity withoutGossip() {
     return new NodeIdentity(fields.withoutGossip(), hasLastingIds, leaders);
@@ -96,9 +96,9 @@ public final class NodeIdentity {
   }
 
   /**
-   * Returns an SQL condition that is true if lasting ids identify the message's installation. It is
-   * false for a node that might belong to an installation that is already counted, such as one of
-   * several leaders. The condition does not read the gossip column.
+   * Returns an SQL condition that is true if ids that survive a restart identify the message's
+   * installation. It is false for a node that might belong to an installation that is already
+   * counted, such as one of several leaders. It does not read the slow column {@code gossip}.
    */
   public String isLinked() {
     if (!hasLastingIds) {
@@ -114,10 +114,9 @@ public final class NodeIdentity {
   }
 
   /**
-   * Returns an SQL condition that is true if this node proves that a cluster exists. Among peers,
-   * that holds for every node except a client. For a worker, it holds only if the worker has its
-   * cluster's id, because workers that merely list each other may belong to a cluster that is
-   * already counted.
+   * Returns an SQL condition that is true if this node proves that a cluster exists. Among equal
+   * peers, every node but a client does. Where only leaders count, a follower does only if it has
+   * its cluster's id, because it may otherwise belong to a cluster that is already counted.
    */
   public String standsForCluster() {
     return leaders == null
@@ -125,7 +124,7 @@ public final class NodeIdentity {
         : "(%s > 0 OR %s)".formatted(share().most(), fields.hasClusterId());
   }
 
-  /** Returns an SQL expression for the list of the members in the message's gossip. */
+  /** Returns an SQL expression for the list of the cluster members' ids in a message. */
   String members() {
     return fields.members();
   }

@@ -47,7 +47,7 @@ public final class NodeKey {
       return digest(attempts + "\n" + text);
     }
     // Older agents send no retry key. Identical servers are common and retries are rare, so equal
-    // messages count as different nodes unless their content is unique.
+    // messages count as one node only if they have a value that no other server would send.
     return digest(isUnique(message) ? text : UUID.randomUUID().toString());
   }
 

@@ -17,8 +17,8 @@ public record Share(String least, String most) {
   private static final int MAX_LEADERS = 100;
 
   /**
-   * Divides an installation equally among its peers. Clients and observers get no share, because
-   * the cluster's size does not include them.
+   * Divides an installation equally among its nodes. A node that the cluster's size does not
+   * include, such as a client, gets no share, nor does a follower that knows no size.
    */
   static Share ofPeers(ClusterFields fields) {
     var isOutside =
@@ -38,9 +38,9 @@ public record Share(String least, String most) {
   }
 
   /**
-   * Counts a leader as its whole installation, and a worker as nothing. A client, a node without a
-   * role, or one of several leaders may belong to a cluster that is already counted, so their
-   * bounds differ.
+   * Counts a leader or standalone server as a whole installation, and a follower as nothing. A
+   * client, a node without a role, or one of several leaders may belong to a cluster that is
+   * already counted, so their bounds differ.
    */
   static Share ofLeaders(ClusterFields fields, Leaders leaders) {
     var isOnly = leaders == Leaders.ONE ? "true" : fields.hasClusterId();

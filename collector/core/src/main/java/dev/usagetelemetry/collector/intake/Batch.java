@@ -73,8 +73,8 @@ record Batch(List<StoredMessage> messages, Reply reply) {
   }
 
   /**
-   * Returns the valid messages, and passes the refusals of the others to {@code leftOut}. If all
-   * are invalid, throws the first refusal.
+   * Returns the valid messages, and passes the refusals of the invalid ones to {@code leftOut}. If
+   * there are refusals but no valid message, throws the first refusal.
    */
   private static List<StoredMessage> messages(
       List<Envelope> envelopes,
@@ -86,8 +86,8 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     var refused = new ArrayList<RefusedRequest>();
     var messages = new ArrayList<StoredMessage>();
     for (var envelope : envelopes) {
-      // A stored message can be larger than the request: when a token is dropped from a tally, all
-      // other tokens are listed explicitly. That memory is accounted for too.
+      // A stored message can be larger than the request: when an unknown counter is dropped from a
+      // section, all its known counters are listed explicitly.
       var grown = 0;
       try {
         var delivery = envelope.open();

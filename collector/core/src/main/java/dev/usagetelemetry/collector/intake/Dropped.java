@@ -10,7 +10,7 @@ record Dropped(Reason reason, String field) {
   /** The part of the value that no schema of the product allows. */
   enum Reason {
     UNKNOWN_FIELD,
-    /** A tally or a list has a key that no schema lists. */
+    /** A section of counts or versions by name has a name that no schema lists. */
     UNKNOWN_TOKEN,
     /** A known field has a word that no schema lists, or a value of the wrong type. */
     UNKNOWN_VALUE

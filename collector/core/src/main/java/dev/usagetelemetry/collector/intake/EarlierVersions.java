@@ -25,8 +25,9 @@ final class EarlierVersions {
   private EarlierVersions() {}
 
   /**
-   * Returns a shortened form of a version or commit hash that {@code fits} accepts: the longest
-   * prefix of a version that ends before a separator. Returns empty for any other text.
+   * Shortens a long commit hash to twelve characters, or a version to the longest prefix that ends
+   * before a separator and that {@code fits} accepts. Returns empty if there is no result that
+   * fits.
    */
   static Optional<String> shorten(String text, Predicate<String> fits) {
     if (COMMIT.matcher(text).matches()) {

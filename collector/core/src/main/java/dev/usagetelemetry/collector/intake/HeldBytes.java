@@ -27,7 +27,6 @@ final class HeldBytes {
     }
   }
 
-  /** Subtracts all of this request's bytes from the shared total. */
   void release() {
     total.addAndGet(-own.getAndSet(0));
   }

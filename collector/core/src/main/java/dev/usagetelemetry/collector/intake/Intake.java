@@ -36,7 +36,7 @@ public final class Intake {
   private static final int CHUNK_SIZE = 500;
 
   /**
-   * The size of the worker pool. It is at least four, because each request blocks a worker for some
+   * The size of the thread pool. It is at least four, because each request blocks a thread for some
    * seconds while Kafka is down.
    */
   private static final int WORKERS = Math.max(4, Runtime.getRuntime().availableProcessors());

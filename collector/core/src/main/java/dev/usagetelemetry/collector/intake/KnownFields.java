@@ -33,7 +33,10 @@ final class KnownFields {
 
   private KnownFields() {}
 
-  /** Removes the values that the product does not allow from {@code message}, and returns them. */
+  /**
+   * Removes the values that the product does not allow from {@code message}, lists their fields in
+   * the message as unknown, and returns which fields lost a value and why.
+   */
   static List<Dropped> keep(ObjectNode message, Product product) {
     var known = new KnownFields();
     known.keepKeys(message, product.allowed(), "");
@@ -68,8 +71,8 @@ final class KnownFields {
       var name = path.isEmpty() ? key : path + "." + key;
       var isToken = !path.isEmpty() && isToken(key);
       if (below == null) {
-        // An unknown key of a tally or list is data from the sender, so only its parent's path is
-        // recorded, never the key itself.
+        // An unknown key in a section of counts or versions by name is data from the sender, so
+        // only the section's path is recorded.
         var isWord = isToken || (!path.isEmpty() && isList(allowed));
         dropped.add(
             isWord
@@ -133,9 +136,9 @@ final class KnownFields {
   }
 
   /**
-   * Adds an explicit zero or "none" for each known token that the sender did not send. It is needed
-   * after a token was dropped from this tally: a missing token then no longer means "none", because
-   * a later schema may list the dropped token.
+   * Adds an explicit zero or "none" for each key that the schema lists for this section but the
+   * sender did not send. Once an unknown key was dropped, a missing key no longer means "none",
+   * because a later schema may list the dropped key.
    */
   private static void markUnsent(ObjectNode tally, AllowedValues allowed, Set<String> sent) {
     var zero = NODES.numberNode(0);

@@ -77,8 +77,8 @@ public final class MessageReader {
   }
 
   /**
-   * Returns the id of the product that a request names in its path or header. Returns empty if the
-   * product is unknown, or if the two disagree.
+   * Returns the id of the known product that a request names in its path, or else in its header.
+   * Returns empty if there is none, or if the header names a product that does not fit the path.
    */
   Optional<String> productOf(String inPath, String inHeader) {
     try {

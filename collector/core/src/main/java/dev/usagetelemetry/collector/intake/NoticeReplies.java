@@ -35,9 +35,9 @@ public final class NoticeReplies {
   }
 
   /**
-   * Returns the reply for a stored batch: the notices if an agent asked for them, and otherwise the
-   * batch's own reply. An agent sends a single message in JSON, whereas a relay may send any
-   * number.
+   * Returns the reply for a stored batch: the product's notices (such as advisories) if there are
+   * any and an agent asked for them, and otherwise the batch's own reply. An agent sends a single
+   * message in JSON, whereas a relay may send any number.
    */
   Reply after(Batch batch, Post post) {
     var isOfAnAgent =
@@ -56,8 +56,8 @@ public final class NoticeReplies {
   }
 
   /**
-   * Returns a reply with the product's notice file, the same file that the command {@code publish}
-   * writes.
+   * Returns a reply with the product's notices (advisories, releases and ends of support), the same
+   * file that the command {@code publish} writes.
    */
   public Reply file(String product) {
     return reply(requireNonNull(documents.files().get(product), product));
@@ -69,8 +69,8 @@ public final class NoticeReplies {
   }
 
   /**
-   * Returns the reply to a request for a product's notices that carries no message, or a refusal if
-   * the product is unknown.
+   * Answers a request that only asks for a product's notices (such as advisories): with the
+   * notices, with 204 if there are none, or with 404 if the product is unknown.
    */
   public Reply of(Optional<String> product) {
     return product

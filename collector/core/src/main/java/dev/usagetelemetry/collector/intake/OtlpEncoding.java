@@ -19,7 +19,6 @@ sealed interface OtlpEncoding permits OtlpJson, OtlpProtobuf {
     LOG_RECORDS
   }
 
-  /** Is called with the unparsed bytes of each value of a field. */
   interface Visitor {
     void visit(Slice value) throws RefusedRequest;
   }

@@ -16,20 +16,17 @@ import tools.jackson.databind.JsonNode;
 final class ProductFinder {
 
   /**
-   * The product id that an agent sends for a server that has no profile but was named by its
-   * operator. Such a server can be any product.
+   * The product id that an agent sends for a server that it does not recognize, but whose operator
+   * has named it. Such a server can be any product.
    */
   private static final String NAMED_BY_OPERATOR = "named-in-the-settings";
 
-  /**
-   * The product id that an agent sends for a server that it does not recognize. Such a message
-   * never fits an older schema that names no profile.
-   */
+  /** The product id that an agent sends for a server that it does not recognize. */
   private static final String UNRECOGNIZED = "jvm";
 
   /**
-   * How many fields a schema must lack before a message counts as another product's. One is not
-   * enough, because a vendor may have added a field to its copy of a profile.
+   * How many of a message's fields a schema must lack before the message counts as another
+   * product's. One is not enough, because a vendor may have added a field.
    */
   private static final int MIN_FOREIGN_FIELDS = 2;
 
@@ -75,8 +72,8 @@ final class ProductFinder {
   }
 
   /**
-   * Returns the product whose schema was made from this profile, if there is exactly one. A vendor
-   * may have given that product another id than its profile has.
+   * Returns the product whose schema was made from this agent profile (the description of a
+   * server), if there is exactly one. A vendor may have given the product another id.
    */
   private Optional<Product> renamed(String profile) {
     var all = byProfile.getOrDefault(profile, List.of());
@@ -95,9 +92,9 @@ final class ProductFinder {
               .anyMatch(release -> release.profile().equals(Optional.of(named)))
           || (isRenamed && named.equals(NAMED_BY_OPERATOR));
     }
-    // This older schema names no profile, so it could belong to any, and it may lack the fields of
-    // later releases. Accept the message unless it names another known product and the schema lacks
-    // more than half of its fields.
+    // This older schema does not say which server it describes, and may lack the fields of later
+    // releases. Refuse only an unrecognized server's message, or one that names another known
+    // product while the schema lacks more than half of its fields.
     var other = known.find(named).filter(each -> !each.name().equals(product.name()));
     var fields = OwnFields.of(message);
     return !named.equals(UNRECOGNIZED)
@@ -106,9 +103,8 @@ final class ProductFinder {
 
   /**
    * Returns whether a message that names no product clearly belongs to another product: that
-   * product's schema has all of its fields, and this product's schema lacks several. Only old
-   * agents send such messages, so a schema that is new enough to name its profile cannot simply be
-   * out of date.
+   * product's schema has all of its fields, and this product's schema lacks several. It is false
+   * for an old schema that names no agent profile, which may simply be out of date.
    */
   private boolean hasFieldsOfAnother(Product product, JsonNode message) {
     var fields = OwnFields.of(message);

@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Limits how many requests an IP address may send in a minute. Addresses are kept only in memory,
- * for one minute, and hashed with a key that changes each day and is never stored.
+ * until the first request of a later minute, and hashed with a daily key that is never stored.
  */
 public final class RateLimiter {
 

@@ -13,14 +13,12 @@ import java.util.Set;
 /** An HTTP response. It never echoes anything from the request. */
 public record Reply(int status, Map<String, String> headers, Buffer body) {
 
-  /** The reply for a message that was stored. */
   static final Reply ACCEPTED = new Reply(204, Map.of(), Buffer.buffer());
 
   private static final String TYPE = "Content-Type";
   private static final String REFUSAL = "Usage-Telemetry-Refusal";
   private static final String TEXT = "text/plain; charset=utf-8";
 
-  /** The statuses after which the sender may retry. */
   private static final Set<Integer> RETRYABLE_STATUSES = Set.of(408, 429, 503);
 
   /** Returns a plain-text reply of one line, such as the reason for a refusal. */

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Counts the dropped values that no schema allows, by product and reason, and by field name.
- * Senders can invent any number of names, so only the first 100 get their own metric series, and
- * the rest count as "other".
+ * Senders can invent any number of names, so only the first 100 well-formed ones get their own
+ * metric series, and the rest count as "other".
  */
 public final class UnknownFields {
 

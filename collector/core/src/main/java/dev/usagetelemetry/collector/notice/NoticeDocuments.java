@@ -27,7 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class NoticeDocuments {
 
-  /** The instance without any notices. */
   public static final NoticeDocuments NONE = new NoticeDocuments();
 
   /** The size limit for a response. The agent discards a response of more than 256 KiB. */
@@ -46,8 +45,8 @@ public final class NoticeDocuments {
   private final Map<String, String> files = new TreeMap<>();
 
   /**
-   * For each product and each component in it, the keys of the libraries that the component does
-   * not report there.
+   * For each product and each component in it, the keys of the component's libraries whose versions
+   * that product's messages lack.
    */
   private final Map<String, Map<String, List<String>>> unreported = new HashMap<>();
 
@@ -103,8 +102,8 @@ public final class NoticeDocuments {
   }
 
   /**
-   * Returns the ids of the components that a product may contain: the parts that its profile names,
-   * plus all frameworks and containers if the product is itself a framework or container, or is not
+   * Returns the ids of the components that a product may contain: those in its built-in
+   * description, plus all frameworks and containers if the product is itself one of these or is not
    * built in.
    */
   private static List<String> usualComponents(

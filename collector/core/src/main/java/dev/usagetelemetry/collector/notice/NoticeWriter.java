@@ -14,7 +14,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the notices of one product or component, as docs/endpoint.md describes them. */
+/**
+ * Writes what agents are told about one product or component (its releases, ends of support and
+ * advisories), as docs/endpoint.md describes.
+ */
 final class NoticeWriter {
 
   /**

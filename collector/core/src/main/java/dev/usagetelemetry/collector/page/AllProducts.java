@@ -107,8 +107,8 @@ record AllProducts(Figures figures, Inventory inventory) {
   }
 
   /**
-   * Returns the tile for known vulnerabilities, which the page shows first, or null if the
-   * collector has no advisories.
+   * Returns the tile for known vulnerabilities, which the page shows first, or null if no node was
+   * checked against advisories.
    */
   @Nullable Top exposed() {
     return inventory.answers().stream()

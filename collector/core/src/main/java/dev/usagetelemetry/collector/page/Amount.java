@@ -36,7 +36,7 @@ record Amount(String number, String unit) {
 
     /**
      * Returns the noun for what is counted. It is "starts" instead of "nodes" if the product's
-     * servers have no lasting ids.
+     * servers have no ids that survive a restart.
      */
     String unit(String among) {
       return among.equals("nodes") && counted == Counted.STARTS ? "starts" : among;
@@ -61,7 +61,6 @@ record Amount(String number, String unit) {
     }
   }
 
-  /** Returns the singular of "installations", "nodes" or "starts". */
   static String singular(String unit) {
     return unit.substring(0, unit.length() - 1);
   }

@@ -102,8 +102,9 @@ record Attention(
   }
 
   /**
-   * Returns the sentence about the worst listed advisory. An advisory that affects too few
-   * installations is not listed, so the sentence also says if a worse severity occurs.
+   * Returns the sentence about the worst listed advisory, or an empty string if none is listed. It
+   * adds if a worse severity occurs, since an advisory that affects too few installations is not
+   * listed.
    */
   private String worstAdvisory() {
     var severity =
@@ -163,8 +164,8 @@ record Attention(
 
   /**
    * Returns the noun for a sentence that says no installation has a risk. It is "active
-   * installation" if some installation outside the total has that risk, so that the two lines do
-   * not contradict each other.
+   * installation" if a short-lived one that is not counted as active has that risk, so that the two
+   * lines do not contradict each other.
    */
   private String subject(Kind kind) {
     return statement(kind).flatMap(Statement::uncounted).isPresent()
@@ -178,7 +179,7 @@ record Attention(
 
   /**
    * Names the risks for which the collector has no data, so that an empty list is not mistaken for
-   * good news. Returns null if all risks were checked.
+   * good news. Returns null if it has advisories and some end of support.
    */
   @Nullable String notChecked() {
     if (exposure().isPresent()) {

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, PageNotes pageNotes) {
 
-  /** The name by which links refer to this section of the page. */
   static final String NAME = "can-we-remove-it";
 
   /**
@@ -76,7 +75,6 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
   }
 
-  /** The view model of one deprecated feature. */
   record Entry(DeprecatedFeature feature, Amount.Format format, List<String> notes) {
 
     Week lately() {
@@ -101,8 +99,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the feature's users of the last 7 days as text. If not all installations report the
-     * feature, the text names how many do.
+     * Returns the feature's users of the last 7 days as text. A percentage also names how many
+     * installations report the feature, if not all do.
      */
     Amount amount() {
       var uncounted = feature.uncounted();
@@ -124,8 +122,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the text next to the verdict: the users, the last use, or the reason why there is no
-     * number.
+     * Returns the text next to a feature's status: the users, the last use, or the reason why there
+     * is no number.
      */
     String number() {
       var unit = format.unit(feature.among());
@@ -158,8 +156,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the percentage of the time in which uses were counted, if it is low enough to weaken
-     * the verdict. Otherwise returns null.
+     * Returns the percentage of the last 7 days in which uses were counted, if it is below 90 and
+     * the feature is not in use. Otherwise returns null.
      */
     @Nullable Figure timeCounted() {
       var percent = feature.periods().get(0).timeCounted();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of {@code chart.html} and {@code table.html}.
  *
- * @param tally the field that counts by token, if the chart shows such a field
+ * @param tally the field that counts by name, if the chart shows such a field
  * @param overTime the chart of that field's uses per day
  * @param base what the bars are shares of; null unless this is a bar chart
  */

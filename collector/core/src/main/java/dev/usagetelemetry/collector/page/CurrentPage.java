@@ -21,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renders the page on request, and caches it for twenty times as long as rendering takes, so that
- * readers cannot keep the machine busy. Once a page exists, only the request that triggers a new
- * rendering waits, for two seconds at most, and only if rendering is usually that fast.
+ * Renders the page on request, and caches it for twenty times as long as rendering takes (at least
+ * two seconds), so that readers cannot keep the machine busy. Once a page exists, only the request
+ * that triggers a new rendering waits, for two seconds at most, and only if rendering is usually
+ * that fast.
  */
 public final class CurrentPage {
 
@@ -99,10 +100,7 @@ public final class CurrentPage {
     var unused = timer.scheduleWithFixedDelay(this::renew, minutes, minutes, TimeUnit.MINUTES);
   }
 
-  /**
-   * Renders the page again if it has expired. If nobody has ever requested the page, nothing is
-   * rendered.
-   */
+  /** Renders the page again if it has expired. Does nothing before the first page. */
   synchronized void renew() {
     if (last != null) {
       var unused = current();
@@ -124,17 +122,14 @@ public final class CurrentPage {
     renew();
   }
 
-  /** Returns the current page as HTML. */
   public CompletionStage<String> html() {
     return current().thenApply(Made::html);
   }
 
-  /** Returns the current figures as JSON. */
   public CompletionStage<String> json() {
     return current().thenApply(Made::json);
   }
 
-  /** Returns the current figures in Prometheus's text format. */
   public CompletionStage<String> metrics() {
     return current().thenApply(Made::metrics);
   }
@@ -218,15 +213,13 @@ public final class CurrentPage {
         : "the log of the collector has the cause";
   }
 
-  /** Returns whether the last attempt to render the page has failed. */
   public boolean hasFailed() {
     return hasFailed;
   }
 
   /**
-   * Returns how long a page is cached, based on the faster of the last two renderings. The first
-   * rendering, and the first with data, mostly load classes. Going by them would hide the servers
-   * of a trial for minutes.
+   * Returns how long to cache a page, based on the faster of the last two renderings. The first
+   * ones mostly load classes, and going by them would keep new servers off the page for minutes.
    */
   private synchronized Duration reuse(Duration took) {
     usual = Collections.min(List.of(took, tookBefore));

@@ -14,7 +14,7 @@ public final class DictionaryPage {
   record Entry(String key, String value, String about) {}
 
   /**
-   * Descriptions of the fields that the agent adds to every profile, because the schemas do not
+   * Descriptions of the fields that the agent adds for every product, because the schemas do not
    * describe them.
    */
   private static final Map<String, String> COMMON_FIELDS =

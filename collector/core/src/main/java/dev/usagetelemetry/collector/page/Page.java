@@ -85,7 +85,6 @@ public final class Page {
         all.knowledge());
   }
 
-  /** Returns the figures as a complete HTML page. */
   public static String html(Figures all) {
     var figures = PageCharts.of(all);
     var sections =

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Selects and adapts the charts for the page. In figures.json, each token of a tally also has a
- * chart of its own and a row among the features. The page shows only the tally's chart instead.
+ * Selects and adapts the charts for the page. In figures.json, each counter of a tally (a field
+ * that counts by name) also has its own chart and a row among the features. The page shows one
+ * chart for the whole tally instead.
  */
 final class PageCharts {
 
@@ -48,8 +49,8 @@ final class PageCharts {
   }
 
   /**
-   * Returns the tally whose uses per day this chart shows, or nothing if it is another kind of
-   * chart.
+   * Returns the tally (a field that counts by name) whose uses per day this chart shows, or nothing
+   * for any other chart.
    */
   static Optional<Tally> tallyOverTime(Chart chart, ProductFigures product) {
     return product.tallies().stream()
@@ -77,7 +78,10 @@ final class PageCharts {
     return new Chart(all.id(), all.title(), all.words(), all.kind(), all.columns(), rows);
   }
 
-  /** Reduces a tally's chart over time to the lines of its most used tokens. */
+  /**
+   * Reduces a chart over time to the lines that come first in the bar chart {@code shares}, which
+   * are the most used.
+   */
   private static Chart lines(Chart all, Chart shares) {
     var known = all.columns();
     var tokens = shares.rows().stream().map(Row::name).filter(known::contains).toList();

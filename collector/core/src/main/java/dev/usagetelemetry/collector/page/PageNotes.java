@@ -32,7 +32,7 @@ record PageNotes(List<Note> notes) {
 
   /**
    * Returns the notes for the top of a product's section: those about all its figures, and those
-   * about lost values in fields that have no chart.
+   * about dropped values or a changed unit in fields that have no chart.
    */
   List<String> atTheTop(Figures.ProductFigures product) {
     var top = new ArrayList<String>();

@@ -19,8 +19,8 @@ public final class Publication {
   private Publication() {}
 
   /**
-   * Writes all files into a folder. Each file is replaced atomically, so that a web server never
-   * sends half of it.
+   * Writes the page, figures.json, figures.txt and the lists of collected fields into a folder.
+   * Each file is replaced atomically, so that a web server never sends half of it.
    */
   public static void write(Figures figures, Products products, Path to) throws IOException {
     var shown = figures.products().stream().map(each -> each.id()).toList();

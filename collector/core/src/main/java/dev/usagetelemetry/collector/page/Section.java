@@ -55,7 +55,7 @@ record Section(
 
   /**
    * Returns the number of all active installations, including the short-lived ones, of which the
-   * page's shares are taken. Returns null if only a range is known, or if the shares count nodes.
+   * page's shares are taken. Returns null if it is hidden or a range, or if the shares count nodes.
    */
   @Nullable Figure total() {
     var lasting = installations();
@@ -72,8 +72,8 @@ record Section(
   }
 
   /**
-   * Returns the chart of versions for the first screen. Servers without a profile run unrelated
-   * products, so their Java versions are shown instead.
+   * Returns the chart of versions for the first screen. Servers that the agent does not recognize
+   * run unrelated products, so their Java versions are shown instead.
    */
   @Nullable ChartView versions() {
     return product

@@ -35,7 +35,10 @@ record ServicesView(
     }
   }
 
-  /** Returns the view model, or null if the collector runs without {@code --own-fleet}. */
+  /**
+   * Returns the view model, or null if the figures have no services, as without {@code
+   * --own-fleet}.
+   */
   static @Nullable ServicesView of(Figures figures) {
     var all = figures.services();
     if (all == null) {

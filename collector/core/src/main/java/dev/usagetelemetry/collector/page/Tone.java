@@ -9,7 +9,6 @@ enum Tone {
   UNKNOWN,
   CLEAR;
 
-  /** Returns the CSS class of this color. */
   String style() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -36,8 +36,8 @@ record Topic(String name, List<ChartView> charts) {
   private static final String MORE = "More";
 
   /**
-   * Returns the id of the first screen's chart of versions. For servers without a profile, that is
-   * the chart of Java versions.
+   * Returns the id of the first screen's chart of versions. For servers that the agent does not
+   * recognize, that is the chart of Java versions.
    */
   static String versionsOf(ProductFigures product) {
     return Inventory.UNRECOGNIZED.contains(product.id()) ? JAVA : "version";
@@ -53,8 +53,8 @@ record Topic(String name, List<ChartView> charts) {
       topics.put(name, new ArrayList<>());
     }
     for (var chart : product.charts()) {
-      // A tally's chart over time is drawn inside that tally's card, and two charts are already on
-      // the first screen.
+      // Skip the two charts of the first screen, and the daily uses of a field that counts by name,
+      // which are drawn inside that field's card.
       if (PageCharts.tallyOverTime(chart, product).isEmpty()
           && !Set.of(TREND, versionsOf(product)).contains(chart.id())) {
         topics

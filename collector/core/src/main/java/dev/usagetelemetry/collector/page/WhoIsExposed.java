@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** The view model of {@code exposure.html}, the section "Who is exposed". */
 record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
 
-  /** The name by which links refer to this section of the page. */
   static final String NAME = "who-is-exposed";
 
   /**
@@ -32,12 +31,11 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
       @Nullable Figure percent,
       @Nullable Figure shortLived) {}
 
-  /** A row of the table of advisories. */
   record Finding(Exposure.OfAdvisory advisory, String severity, Amount amount) {}
 
   /**
-   * Returns the rows of the table by state and severity. An empty group has no row, and all
-   * severities with too few installations share one row.
+   * Returns the rows of the table by state and severity. An empty group has no row. Severities with
+   * too few installations share one row, if the number of all affected ones is shown.
    */
   List<Line> lines() {
     var few =
@@ -115,8 +113,8 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
   }
 
   /**
-   * Returns the sentence that says which advisories are not listed, or an empty string if every
-   * advisory that affects somebody is listed.
+   * Returns the sentence that says which advisories may be left out of the list, or an empty string
+   * if none can be.
    */
   String unlisted() {
     if (exposure.advisories().size() == Exposure.MAX_LISTED) {

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  */
 public final class ActiveInstallations {
 
-  /** The unit in which the figures count users and risks. */
   public enum CountingUnit {
     INSTALLATIONS,
     /** Used if too many messages do not reveal which nodes form one installation. */
@@ -36,8 +35,8 @@ public final class ActiveInstallations {
   }
 
   /**
-   * The size of a group of active installations. The number of installations is a range, and may be
-   * a fraction, because a node without a lasting id counts as a share of its cluster.
+   * The size of a group of active installations. Their number is a range, and may be a fraction,
+   * because a node whose ids do not identify its cluster counts as a share of one.
    */
   public record Size(long nodes, double atLeast, double atMost) {}
 
@@ -50,14 +49,15 @@ public final class ActiveInstallations {
   private static final double MAX_UNPLACED_SHARE = 0.05;
 
   /**
-   * The columns that, together with the libraries, make up the kind of a {@link Cohorts.Cohort}.
+   * The columns that, with the libraries' versions, decide which installations are alike enough to
+   * form one {@link Cohorts.Cohort}.
    */
   private static final List<String> KIND =
       List.of("version", "components", "environment.javaVersion", "configuration.insecure");
 
   /**
-   * Step 1 selects the messages that may count: the latest message of each current node of a linked
-   * installation, and every unlinked message.
+   * Step 1 selects the messages that may count. Where ids identify an installation across days,
+   * that is the latest message of each node still in it. Elsewhere it is every message.
    */
   private static final SqlTemplate CANDIDATES =
       new SqlTemplate(
@@ -71,8 +71,8 @@ public final class ActiveInstallations {
 
   /**
    * Step 2 makes one row for each installation. The first four columns are its {@link
-   * Cohorts.Cohort}. A lasting installation's interval begins with its period of ids, and any other
-   * interval is one day.
+   * Cohorts.Cohort}. Its interval is the 90-day period of its ids if they identify it and it is not
+   * short-lived, and otherwise its last day.
    */
   private static final SqlTemplate INSTALLATIONS =
       new SqlTemplate(
@@ -232,8 +232,8 @@ public final class ActiveInstallations {
   }
 
   /**
-   * Returns an SQL condition that is true if the row's {@code _installation} is active and has
-   * lasting ids.
+   * Returns an SQL condition that is true if the row's {@code _installation} is active and has ids
+   * that survive a restart.
    */
   String isCounted() {
     return "_installation IN (SELECT _installation FROM %s WHERE _counted AND _linked)"
@@ -245,7 +245,6 @@ public final class ActiveInstallations {
     return sizes.all();
   }
 
-  /** Returns the size of the active installations that are short-lived, such as test runs. */
   public Size shortLived() {
     return sizes.shortLived();
   }

@@ -15,8 +15,9 @@ import java.util.function.ToLongFunction;
 
 /**
  * Decides how many installations count as active when ids cannot follow them through the whole
- * week. That is the case without lasting ids, for short-lived installations, and in the week in
- * which all ids change. Adding up the days would count such installations several times.
+ * week. That is the case without lasting ids (ids that survive a restart), for short-lived
+ * installations, and in the week in which all ids change. Adding up the days would count such
+ * installations several times.
  *
  * <p>The week is divided into intervals within which nobody is counted twice: single days, or for
  * installations with lasting ids the days before and after the change of ids. The latest interval
@@ -31,19 +32,19 @@ import java.util.function.ToLongFunction;
 final class Cohorts {
 
   /**
-   * A group of installations, or of nodes without lasting ids, that cannot be told apart.
+   * A group of installations or nodes that are alike in versions, security and rough size.
    *
-   * @param isLinked whether lasting ids identify the members
-   * @param looksShortLived whether the members were seen only once, in their first day of uptime
-   * @param interval the first day of the interval in which the members last reported
+   * @param isLinked whether the members have ids that identify them across days
+   * @param looksShortLived whether they were seen only once, in their first day of uptime
+   * @param interval the day on which they last reported, or the first day of that period of ids
    */
   record Cohort(boolean isLinked, boolean looksShortLived, LocalDate interval, long kind) {}
 
   /**
-   * The number of members that a cohort has.
+   * The number of members in a group of alike installations.
    *
-   * @param inSecondDay the members without lasting ids that had been up for one to two days
-   * @param absent the members that had stopped reporting before the last day of the old ids
+   * @param inSecondDay those that no id identifies and that had been up for one to two days
+   * @param absent those that had stopped reporting before the last day of the previous 90-day ids
    */
   record Size(Cohort cohort, long all, long inSecondDay, long absent) {}
 
@@ -56,7 +57,10 @@ final class Cohorts {
    */
   record Quota(Cohort cohort, long lasting, long counted, long listed) {}
 
-  /** The number of installations of each kind in each interval. Instances are immutable. */
+  /**
+   * The number of installations of each kind in each interval (a day, or the days with the same
+   * ids), keyed by the interval's first day. Instances are immutable.
+   */
   private record Week(NavigableMap<LocalDate, KindCounts> intervals) {
 
     static final Week EMPTY = new Week(new TreeMap<>());
@@ -98,7 +102,10 @@ final class Cohorts {
       return new Week(changed);
     }
 
-    /** Returns the interval with the most installations. In a tie, the later interval wins. */
+    /**
+     * Returns the interval up to {@code latest} that has the most installations, the later one in a
+     * tie.
+     */
     LocalDate busiestUntil(LocalDate latest) {
       var busiest = latest;
       for (var interval : intervals.headMap(latest, false).descendingKeySet()) {
@@ -108,25 +115,25 @@ final class Cohorts {
     }
   }
 
-  /** The installations of a week, divided into lasting and short-lived ones. */
+  /** The installations of a week, divided into long-lived and short-lived ones. */
   private record Fleet(Week lasting, Week shortLived) {}
 
   /**
-   * The result of filling up the latest interval to the size of the busiest one.
+   * The result of filling up a week's latest interval to the size of its busiest one.
    *
    * @param counted the whole latest interval, and the installations taken from the busiest one
-   * @param substitutes the installations that filled a place instead of one of the busiest interval
+   * @param substitutes servers that look short-lived, but are taken for restarts of missing ones
    */
   private record TopUp(Week counted, KindCounts substitutes) {}
 
   private Cohorts() {}
 
   /**
-   * Returns the quota of each cohort.
+   * Returns how many members of each cohort count as active.
    *
    * @param lastDay the last day that is over; a later interval is today
-   * @param onlyAfterChange how many lasting installations are expected to have reported in this
-   *     week only with their new ids; see {@link Returners}
+   * @param onlyAfterChange how many long-lived installations are expected to have reported in this
+   * week only after all ids changed; see {@link Returners}
    */
   static List<Quota> quotas(List<Size> sizes, LocalDate lastDay, long onlyAfterChange) {
     var linked = sizes.stream().filter(size -> size.cohort.isLinked).toList();
@@ -140,14 +147,15 @@ final class Cohorts {
   }
 
   /**
-   * Applies the rule to cohorts that are either all linked or all unlinked.
+   * Returns how many members of each cohort count as active. Either all or none of the cohorts must
+   * have ids that identify them across days.
    *
-   * @param latest the latest interval of the lasting installations
+   * @param latest the latest days within which no long-lived installation is counted twice
    */
   private static List<Quota> quotas(
       List<Size> sizes, Fleet seen, DaySpan latest, LocalDate lastDay) {
-    // If the latest interval is one day, a lasting server that has just restarted looks
-    // short-lived. Such servers are the first to fill the places of the missing lasting ones.
+    // Within a single day, a long-lived server that has just restarted looks short-lived. Such
+    // servers are the first to replace the long-lived ones that are missing on the last day.
     var mayHaveRestarted =
         latest.from().equals(lastDay) ? seen.shortLived.on(lastDay) : KindCounts.EMPTY;
     var lasting = topUp(seen.lasting, latest.from(), mayHaveRestarted);
@@ -183,9 +191,9 @@ final class Cohorts {
   }
 
   /**
-   * Returns the installations with lasting ids, and adds to the days before the change of ids those
-   * that have reported only after it, such as laptops. The added installations get the kinds of the
-   * others that do not report every day.
+   * Counts the installations that ids identify, and adds to the days before all ids changed those
+   * that have reported only afterward, such as laptops. The added ones are assumed to run the same
+   * versions as the others that do not report every day.
    */
   private static Fleet withReturners(List<Size> sizes, LocalDate change, long returners) {
     var beforeChange =
@@ -211,9 +219,9 @@ final class Cohorts {
   }
 
   /**
-   * Returns the nodes without lasting ids, less the processes of earlier days that only looked
-   * short-lived: those that were still up on the next day, and the restarts of servers that the
-   * busiest day already counts.
+   * Counts the nodes that no id identifies, less the processes of earlier days that only looked
+   * short-lived: those still up on the next day, and restarts of servers that the busiest day
+   * already counts.
    */
   private static Fleet withoutRestarts(List<Size> sizes, LocalDate lastDay) {
     var seen = asSeen(sizes);
@@ -255,7 +263,8 @@ final class Cohorts {
     if (today == null) {
       return counted;
     }
-    // While the ids stay the same, a lasting installation that reports today is recognized.
+    // Unless all ids changed today, an installation that ids identify is not counted twice, so only
+    // short-lived ones can be duplicates.
     var mayBeTheSame =
         latest.contains(today)
             ? counted.shortLived.total()

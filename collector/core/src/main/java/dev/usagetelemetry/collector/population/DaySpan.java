@@ -26,7 +26,7 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return new DaySpan(last.minusDays(days - 1L), last);
   }
 
-  /** Returns the 90-day period of ids that contains the given day. */
+  /** Returns the 90-day period that contains the day, during which all agents keep their ids. */
   public static DaySpan ofIds(LocalDate day) {
     var from = day.minusDays(Math.floorMod(day.toEpochDay(), (long) DAYS_OF_IDS));
     return new DaySpan(from, from.plusDays(DAYS_OF_IDS - 1L));

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * Counts the users of several features in several spans of recent days. An installation is a user
  * if any message of any of its nodes shows a use.
  *
- * <p>Ids link messages for up to 90 days. Short-lived installations and nodes without lasting ids
- * can only be counted day by day. Of such separate intervals, the one with the most users counts,
- * so the result is then a lower bound.
+ * <p>Ids link messages for up to 90 days. Short-lived installations, and nodes whose ids do not
+ * survive a restart, can only be counted day by day. Of such separate intervals, the one with the
+ * most users counts, so the result is then a lower bound.
  *
  * <p>For the last 7 days, the result has the same total as the {@link ActiveInstallations}, and the
  * same short-lived installations as far as ids identify them.
@@ -41,8 +41,8 @@ public final class FeatureUsers {
           """);
 
   /**
-   * Step 2 merges messages into units, so that the memory does not grow with each message. A unit
-   * is an installation with lasting ids, or all other nodes of one day that have the same answers.
+   * Step 2 merges messages into units, to save memory. A unit is an installation that ids identify
+   * across days, or all other nodes of one day that use and report the same features.
    */
   private static final SqlTemplate UNITS =
       new SqlTemplate(
@@ -57,12 +57,15 @@ public final class FeatureUsers {
           """);
 
   /**
-   * A unit's answer about one feature, as a bit mask. The lower 32 bits are the spans with a
-   * message that shows no use, and the upper bits are the spans with a message that shows a use.
+   * An SQL aggregate that says in which spans of days a feature was used. The lower 32 bits are the
+   * spans with a message that shows no use, and the upper bits those with a use.
    */
   private static final String ANSWER = "bit_or(in_spans << 32 * (%s)::TINYINT)";
 
-  /** Step 3 makes one row for each feature of a unit, and adds up the units with equal answers. */
+  /**
+   * Step 3 makes one row for each feature and unit (an installation, or a group of alike nodes),
+   * and adds up the units that used the feature in the same spans of days.
+   */
   private static final SqlTemplate BY_ANSWER =
       new SqlTemplate(
           """
@@ -76,8 +79,8 @@ public final class FeatureUsers {
           """);
 
   /**
-   * Step 4 reads each span's bits, and counts all units, the units that report the feature's field,
-   * and the users. Each row is a {@link Found}.
+   * Step 4 counts, for each feature and span of days, all installations or nodes, those that report
+   * the feature's field, and its users. Each row is a {@link Found}.
    */
   private static final SqlTemplate BY_SPAN =
       new SqlTemplate(
@@ -97,8 +100,8 @@ public final class FeatureUsers {
   private record Key(int feature, int span) {}
 
   /**
-   * An interval within which nobody is counted twice: a period of ids for lasting installations,
-   * and one day for all others. Both kinds are numbered from the year 1970.
+   * A time within which nobody is counted twice: the 90 days in which ids stay the same for
+   * long-lived installations with ids, and one day for all others. Both are numbered from 1970.
    */
   private record Interval(boolean isLinked, boolean isLasting, long number) {
 
@@ -162,7 +165,6 @@ public final class FeatureUsers {
     }
   }
 
-  /** Returns a bit mask of the spans that contain a day. */
   private int spansWith(LocalDate day) {
     return IntStream.range(0, spans.size())
         .map(at -> spans.get(at).contains(day) ? 1 << at : 0)
@@ -202,9 +204,9 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns the counts of the busiest period of ids, plus the nodes without lasting ids of the
-   * busiest day. Periods are never added up, because an installation that has restarted with new
-   * ids would be counted twice.
+   * Returns the counts of the busiest 90-day period of ids, plus the busiest day of the nodes that
+   * no id identifies. Periods are not added up, because an installation would count once with its
+   * old ids and once with its new ids.
    */
   private Users busiest(Stream<Found> rows, DaySpan span) {
     var isWeek = span.equals(active.week());
@@ -224,7 +226,10 @@ public final class FeatureUsers {
         .plus(atATime(unlinked));
   }
 
-  /** Adds the lasting installations to the busiest single day of all other installations. */
+  /**
+   * Adds the counts of the long-lived installations that ids identify to the busiest single day of
+   * all others.
+   */
   private static Users atATime(List<Found> rows) {
     var largest = new HashMap<Boolean, Users>();
     rows.stream()
@@ -250,8 +255,8 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns whether some installation, or some node without a lasting id, has never reported the
-   * feature's field in this span.
+   * Returns whether, in this span, some installation sent no message with the feature's field. A
+   * node that no id assigns to an installation is judged by each message alone.
    */
   public boolean hasSilent(int feature, DaySpan span) {
     return rows(feature, span).stream()

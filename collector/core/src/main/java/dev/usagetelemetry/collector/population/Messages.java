@@ -19,32 +19,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A view of a product's messages that assigns each message to its installation. A message is
- * <em>linked</em> if lasting ids identify its installation. Besides the stored columns, a row has
- * these:
- *
+ * <em>linked</em> if ids that survive a restart identify its installation. Besides the stored
+ * columns, a row has these:
  * <ul>
- *   <li>{@code _linked}: whether the message is linked. If not, nothing connects the message with
- *       another day.
- *   <li>{@code _installation}: a number for the installation, valid until the ids change. An
- *       unlinked message has a number of its own.
- *   <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at
- *       least and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of a
- *       cluster of three.
- *   <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a
- *       lower bound of their installations.
- *   <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The
- *       number of different slots, plus the shares of the nodes without a slot, is a lower bound
- *       too, and is exact up to that many clusters. Unlike an exact distinct count, it costs little
- *       more than a sum.
- *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
- *       seen on no other day. Soon after a change of ids, {@link Returners} are exempt.
- *   <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
- *   <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
- *   <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with
- *       these ids.
- *   <li>{@code _began}: whether that node had been up for less than a day on its first day.
- *   <li>{@code _current_day}: the last day of a linked node that still belongs to its installation,
- *       and NULL for a node that has left.
+ * <li>{@code _linked}: whether the message is linked. If not, nothing connects the message with
+ * another day.
+ * <li>{@code _installation}: a number for the installation, valid until the ids change. An unlinked
+ * message has a number of its own.
+ * <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at least
+ * and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of a cluster of three.
+ * <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a lower
+ * bound of their installations.
+ * <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The number
+ * of different slots, plus the shares of the nodes without a slot, is a lower bound too, and is
+ * exact up to that many clusters. Unlike an exact distinct count, it costs little more than a sum.
+ * <li>{@code _short_lived}: whether the installation had been up for less than a day, and was seen
+ * on no other day. Soon after a change of ids, {@link Returners} are exempt.
+ * <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
+ * <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
+ * <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with these
+ * ids.
+ * <li>{@code _began}: whether that node had been up for less than a day on its first day.
+ * <li>{@code _current_day}: the last day of a linked node that still belongs to its installation,
+ * and NULL for a node that has left.
  * </ul>
  */
 public final class Messages {
@@ -58,7 +55,10 @@ public final class Messages {
    */
   public static final int RECENT = 90;
 
-  /** The number of values of the column {@code _slot}, which are counted from 0. */
+  /**
+   * The number of buckets (column {@code _slot}) into which clusters are divided, so that distinct
+   * clusters can be counted cheaply.
+   */
   public static final int SLOTS = 1024;
 
   /**
@@ -71,8 +71,8 @@ public final class Messages {
   static final String IS_IN_FIRST_DAY = "coalesce(uptime < 86400, false)";
 
   /**
-   * Joins each message with its node in the {@link Roster}. An unlinked message finds no such row,
-   * and falls back to what the message itself reveals.
+   * Joins each message with its node in the {@link Roster}. A message whose ids do not identify its
+   * installation finds no row there, and uses what the message itself reveals.
    */
   private static final SqlTemplate VIEW =
       new SqlTemplate(
@@ -148,8 +148,8 @@ public final class Messages {
   }
 
   /**
-   * Returns the day from which "the last 7 days" count back. That is yesterday, unless the product
-   * has no active installation or has only today's messages.
+   * Returns the day from which "the last 7 days" count back. That is normally yesterday. It is the
+   * last stored day if the product has been silent for over a week or has only today's messages.
    */
   public LocalDate end() {
     return end;
@@ -238,9 +238,11 @@ public final class Messages {
     var parts = new ArrayList<String>();
     for (var part : days.byIds()) {
       var roster = roster(part.from());
-      // Gossip is slow to read, and only needed for the share of an unlinked message that has ids.
+      // Gossip (a node's list of peers) is slow to read, and needed only for a message that has ids
+      // which do not identify its installation.
       var unlinked = roster.hasUnlinkedIds() ? identity : identity.withoutGossip();
-      // A peer is linked in all its messages or in none, but another node may change its role.
+      // Among equal peers, ids identify a node's installation in all its messages or in none.
+      // Elsewhere a node may change its role, so each message is checked.
       var mayBeLinked = identity.hasPeers() ? "true" : identity.isLinked();
       parts.add(
           VIEW.with("messageKey", Links.key("node, day"))
@@ -269,9 +271,9 @@ public final class Messages {
   }
 
   /**
-   * Returns the installations that are expected to look short-lived only because their ids have
-   * changed. Only the latest period of ids needs this estimate, because earlier periods are long
-   * enough to show which installations last.
+   * Returns the installations that are expected to look short-lived only because all ids have
+   * changed. There are none for days before the latest change, whose history is long enough to
+   * recognize long-lived installations.
    */
   Returners returners(DaySpan days) throws SQLException {
     if (!identity.hasLastingIds() || !DaySpan.ofIds(span.to()).contains(days.from())) {
@@ -294,8 +296,9 @@ public final class Messages {
   }
 
   /**
-   * Runs a query that groups by day, on the messages without lasting ids. The query reads them as
-   * {@code messages}, with the columns {@code _weight} and {@code _max_weight}.
+   * Runs a query that groups by day, on the messages whose ids do not identify an installation
+   * across days. The query reads them as {@code messages}, with the columns {@code _weight} and
+   * {@code _max_weight}.
    */
   public <T extends Days.Daily> List<T> dailyUnlinked(Class<T> type, DaySpan days, String query)
       throws SQLException {

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 public final class PackedMessages implements Days {
 
   /**
-   * If files have less than this size together, they are copied into memory once, and all queries
-   * read that copy.
+   * Files that are smaller than this in total are copied into memory once, unless they have very
+   * many columns.
    */
   private static final long SMALL_BYTES = 2_000_000;
 

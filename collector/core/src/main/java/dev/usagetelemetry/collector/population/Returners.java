@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Estimates how many lasting installations look short-lived only because all ids have changed. A
- * laptop, or a server that restarts daily, is known to last only after it has been seen on two days
- * with the same id.
+ * Estimates how many long-lived installations look short-lived only because all ids have changed. A
+ * laptop, or a server that restarts daily, is known to be long-lived only after it has been seen on
+ * two days with the same id.
  *
  * <p>The old ids show how many such returners to expect. This class takes the same weekdays before
  * the change, and counts the known installations that would have looked short-lived if the ids had
- * changed then. On each day after the change, that many short-lived installations count as lasting.
- * Which installations really are returners is not known.
+ * changed then. On each day after the change, that many short-lived installations count as
+ * long-lived. Which ones really are returners is not known.
  *
  * @param byDay the number of returners to expect, by the number of days since the change
  * @param onlyAfterChange how many returners have not reported with their old ids in the last 7 days
@@ -24,15 +24,16 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
 
   static final Returners NONE = new Returners(Map.of(), 0);
 
-  /** After two weeks with new ids, nearly every lasting installation has been seen twice. */
+  /**
+   * Two weeks after all ids have changed, nearly every long-lived installation has been seen twice.
+   */
   private static final int MAX_DAYS = 14;
 
   private static final int WEEK = 7;
 
   /**
-   * The number of installations that share one pattern of reporting days. In the masks {@code days}
-   * and {@code oldDays}, each bit is a day with a report, or with a report after at least a day of
-   * uptime.
+   * The number of installations that share one pattern of reporting days. The mask {@code days} has
+   * a bit for each day with a report, and {@code oldDays} only for reports after a day of uptime.
    */
   private record Attendance(long days, long oldDays, boolean wasSeenEarlier, long installations) {}
 
@@ -43,8 +44,8 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
   private static final int WINDOW = MAX_DAYS + WEEK;
 
   /**
-   * Groups a roster's installations by their reporting days in the window, which leaves out the
-   * period's first days. Each row is an {@link Attendance}.
+   * Groups installations by the days on which they reported in the last three weeks before all ids
+   * changed. Each row is an {@link Attendance}.
    */
   private static final SqlTemplate ATTENDANCE =
       new SqlTemplate(
@@ -55,8 +56,8 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
           """);
 
   /**
-   * Makes the estimate from the period before the latest change of ids. Returns {@link #NONE} if
-   * that change was more than two weeks ago.
+   * Makes the estimate from the days before the latest change of ids. Returns {@link #NONE} if that
+   * change was more than two weeks ago, or if too few earlier days are stored.
    */
   static Returners of(Messages messages) throws SQLException {
     var change = DaySpan.ofIds(messages.span().to()).from();
@@ -101,7 +102,8 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
   }
 
   /**
-   * Returns an SQL expression for the number of returners to expect on a day.
+   * Returns an SQL expression for how many installations on a day look short-lived only because all
+   * ids have changed.
    *
    * @param dayBit an SQL expression for that day's bit in the masks of a {@link Roster}
    */

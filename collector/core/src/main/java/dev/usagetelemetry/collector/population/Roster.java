@@ -9,25 +9,24 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 
 /**
- * Lists the nodes with lasting ids and their installations, for one period in which ids stay the
- * same.
+ * Lists the nodes whose ids survive a restart, and their installations, for one period in which ids
+ * stay the same.
  *
  * @param installations one row for each installation. The mask {@code days} has a bit for each day
- *     with a report, and {@code old_days} for each day on which a node had been up for a day.
- *     {@code older} says whether a node was started before the period. {@code weight} is the number
- *     of installations that the row counts as, and {@code short_lived} is judged by the finished
- *     days
+ * with a report, and {@code old_days} for each day on which a node had been up for a day. {@code
+ * older} says whether a node was started before the period. {@code weight} is the number of
+ * installations that the row counts as, and {@code short_lived} is judged by the finished days
  * @param nodes one row for each node, with the columns that {@link Messages} adds to its messages
- * @param hasUnlinkedIds whether a message may have ids, and therefore gossip, although they do not
- *     identify its installation
+ * @param hasUnlinkedIds whether a message may have ids, and so a list of peers, although they do
+ * not identify its installation
  */
 record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
 
   /**
-   * Step 1 makes one row for each linked node, with a bit for each day on which it reported. All
-   * unlinked messages end up in one row whose {@code member} is NULL. The join then finds each
-   * node's installation. A node that shares no id with another node counts only as its share of an
-   * installation.
+   * Step 1 makes one row for each node that ids identify across days, with a bit for each day on
+   * which it reported. All other messages end up in one row whose {@code member} is NULL. The join
+   * then finds each node's installation. A node that shares no id with another node counts only as
+   * its share of an installation.
    */
   private static final SqlTemplate NODES =
       new SqlTemplate(
@@ -49,10 +48,10 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
           """);
 
   /**
-   * Step 2 merges the nodes of each installation, and deals the clusters into slots. A group in
-   * which no node proves that a cluster exists has the weight 0. Clusters that share a slot are
-   * neighbors in a Parquet file, so a query that groups by slot stays in the processor's cache.
-   * They are ordered by pseudonym, which reveals nothing about them.
+   * Step 2 merges the nodes of each installation, and divides the clusters into numbered buckets
+   * (slots) in the order of their pseudonyms. That is the order of a Parquet file, so a query that
+   * groups by slot stays in the processor's cache. A group in which no node proves that a cluster
+   * exists has the weight 0.
    */
   private static final SqlTemplate INSTALLATIONS =
       new SqlTemplate(
@@ -87,8 +86,9 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
           """);
 
   /**
-   * Picks the expected number of {@link Returners} from the installations that were seen only on
-   * one day. An installation that has reported again today is picked first.
+   * Picks, from the installations seen on one day only, as many as are expected to be old ones with
+   * new ids ({@link Returners}). Among equal weights, one that has reported again today comes
+   * first.
    */
   private static final SqlTemplate IS_RETURNER =
       new SqlTemplate(

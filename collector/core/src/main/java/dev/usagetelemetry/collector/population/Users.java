@@ -15,9 +15,9 @@ public record Users(Part all, Part reporting, Part users) {
   /**
    * The size of a group of installations, in three measures.
    *
-   * @param seen the number of installations with lasting ids, plus the number of nodes without
+   * @param seen the installations that ids identify across days, plus all other nodes
    * @param size the number in the unit of the figure, in which a node may be a fraction of an
-   *     installation
+   * installation
    * @param installations a lower bound of the number of installations
    */
   public record Part(long seen, double size, double installations) {
@@ -44,8 +44,8 @@ public record Users(Part all, Part reporting, Part users) {
     }
 
     /**
-     * Returns the size as a whole number. It is at least 1 if any node was seen, even a worker that
-     * counts as no installation.
+     * Returns the rounded size. It is at least 1 if any node was seen, even one that counts as no
+     * installation, such as a client.
      */
     public long count() {
       return Math.max(Long.signum(seen), Math.round(size));
@@ -62,7 +62,8 @@ public record Users(Part all, Part reporting, Part users) {
 
   /**
    * Scales these counts to the total of the active installations, which differs only if ids do not
-   * link all days. The users are scaled up only if everybody who reports the field is a user.
+   * link all days. The users are always scaled down, but up only if everybody who reports the field
+   * is a user.
    */
   Users scaledTo(double total) {
     var factor = all.size == 0 || Math.abs(all.size - total) < 1e-6 ? 1 : total / all.size;

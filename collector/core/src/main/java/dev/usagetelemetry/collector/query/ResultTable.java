@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a query, which can be printed as a table or as CSV. Text from messages is escaped,
- * so that neither a terminal nor a spreadsheet interprets it.
+ * The result of a query, which can be printed as a table or as CSV. The table replaces control
+ * characters for a terminal, and the CSV escapes formulas for a spreadsheet.
  *
  * @param rows each value is a number, a string, or null
  */
@@ -50,7 +50,6 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
     return new ResultTable(columns, rows);
   }
 
-  /** Formats the result as aligned columns for a terminal. */
   public String text() {
     var widths = new int[columns.size()];
     var lines = new ArrayList<List<@Nullable Object>>();
@@ -85,7 +84,6 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
     return value == null ? "" : CONTROLS.matcher(value.toString()).replaceAll("\u00b7");
   }
 
-  /** Formats the result as comma-separated values for a spreadsheet. */
   public String csv() {
     var lines = new ArrayList<String>();
     lines.add(columns.stream().map(ResultTable::quoted).collect(Collectors.joining(",")));

@@ -66,8 +66,8 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
   }
 
   /**
-   * Returns whether the header has enough columns to read rows by name. If not, cells are read by
-   * their order.
+   * Returns whether the header names a product column and a date column, so that rows can be read
+   * by column name rather than by order.
    */
   boolean areComplete() {
     return product >= 0 && (released >= 0 || supportEnds >= 0);

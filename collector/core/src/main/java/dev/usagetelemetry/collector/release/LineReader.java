@@ -72,8 +72,8 @@ final class LineReader {
   }
 
   /**
-   * Splits a line into cells at tabs, bars, semicolons or commas, using the first of these
-   * separators that occurs outside quotation marks.
+   * Splits a line into cells at one kind of separator outside quotation marks: tabs if it has any,
+   * or else bars, semicolons or commas, in that order.
    */
   private static List<String> cells(String line) {
     var unquoted = line.replaceAll("\"[^\"]*\"", "");

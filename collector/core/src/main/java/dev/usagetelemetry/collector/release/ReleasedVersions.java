@@ -37,8 +37,8 @@ public final class ReleasedVersions {
   private static final String ANY_PATCH = ".x";
 
   /**
-   * Maps a built-in profile to the product that it is released with, such as Kafka Connect to
-   * Kafka. Nobody lists such a part's releases separately.
+   * Maps software to the product that it is released with, such as Kafka Connect to Kafka, because
+   * nobody lists its releases separately.
    */
   private static final Map<String, String> RELEASED_WITH =
       Map.of(
@@ -153,7 +153,9 @@ public final class ReleasedVersions {
     }
   }
 
-  /** Returns the date of the oldest source file, preferring downloads. */
+  /**
+   * Returns the date of the oldest downloaded file, or of the oldest file if none is a download.
+   */
   public Optional<AsOf> asOf() {
     return AsOf.oldest(sources);
   }
@@ -219,8 +221,9 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Returns the dates that are known for a version, from its own entry or else from its release
-   * line, labeled with {@code version} as given.
+   * Returns the dates that are known for a version, labeled with {@code version} as given. They
+   * come from its own entry or its release line. A version before all lines ends no later than the
+   * oldest line.
    */
   public Release about(String product, String version) {
     return release(product, version)

@@ -17,7 +17,6 @@ public enum Support {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the answer to "has its support ended?". */
   public Ternary hasEnded() {
     return switch (this) {
       case ENDED -> Ternary.YES;
@@ -27,8 +26,8 @@ public enum Support {
   }
 
   /**
-   * Combines the support of two parts of a node: it has ended if either part's has, and is
-   * supported only if both parts are.
+   * Combines the support of two pieces of software: ended if either has ended, supported if both
+   * are, and otherwise unknown.
    */
   public Support and(Support other) {
     return this == SUPPORTED || other == ENDED ? other : this;

@@ -5,7 +5,6 @@ import java.time.LocalDate;
 /** The result of parsing a date that a user or a spreadsheet wrote in a version list. */
 sealed interface WrittenDate {
 
-  /** A date that has only one possible reading. */
   record Clear(LocalDate day) implements WrittenDate {}
 
   /** A date whose day and month could be swapped, or whose day or century is missing. */

@@ -14,7 +14,6 @@ public final class Polling {
 
   private Polling() {}
 
-  /** Starts a daemon thread that runs the check every few seconds. */
   public static void start(Runnable check) {
     var thread = new Thread(() -> repeat(check), "reload");
     thread.setDaemon(true);

@@ -81,10 +81,7 @@ public final class AllowedValues {
     return rule;
   }
 
-  /**
-   * Returns whether any release has an object with declared keys (a section, a tally or a list) at
-   * this path.
-   */
+  /** Returns whether any release has an object with declared keys at this path. */
   public boolean hasKeys() {
     return hasKeys;
   }

@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The fields of a product that were permanently deleted. They are removed from its schemas, so they
  * are neither stored nor shown.
  *
- * @param names dotted paths such as {@code configuration.engine}. The name of a section or a tally
- *     covers everything in it
+ * @param names dotted paths such as {@code configuration.engine}. A name also covers everything
+ * below it
  */
 public record DeletedFields(List<String> names) {
   public static final DeletedFields NONE = new DeletedFields(List.of());

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the flags, counts, tallies and tokens that a JSON Schema marks as {@code deprecated}. */
+/**
+ * Finds the fields, and single values of fields, that a JSON Schema marks as {@code deprecated}.
+ */
 final class DeprecationReader {
 
   private DeprecationReader() {}

@@ -53,12 +53,12 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
   }
 
   /**
-   * Divides a product's versions into eras, in ascending order. A release's schema also applies to
-   * its later patch versions. Any other version may match the release before it or the release
-   * after it.
+   * Divides a product's versions into ranges that are read with the same schemas, in ascending
+   * order. A release's schema also applies to its later patch versions. Any other version may match
+   * the release before it or the release after it.
    *
    * @param undated the indexes of releases without a version that may be newer than those with a
-   *     version
+   * version
    * @param isComplete whether the product has had no releases other than these
    */
   static List<Era> of(List<ReleaseSchema> releases, Set<Integer> undated, boolean isComplete) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * units, these become separate fields: the newest keeps the name, and the others get a suffix.
  */
 final class FieldUnion {
-  /** The key by which a field, or a whole tally or list, counts as the same in two releases. */
+  /** The name and type by which a field counts as the same in two releases. */
   private record Identity(String sentKey, String type) {}
 
   private record Member(Identity owner, List<String> sentAs, String type) {}

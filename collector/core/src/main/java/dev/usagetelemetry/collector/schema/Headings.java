@@ -77,11 +77,11 @@ public final class Headings {
       return capitalized(words(path.get(0), field.about()));
     }
     var key = String.join(".", path.subList(1, path.size()));
-    // A token of a tally or list keeps the vendor's own spelling.
+    // A name in a field of counts or versions by name keeps the vendor's own spelling.
     return ofSection(path.get(0)) + ": " + (field.isListed() ? key : words(key, field.about()));
   }
 
-  /** Returns the heading of a deprecated field, token or tally. */
+  /** Returns the heading of a deprecated field, or of a deprecated value in it. */
   public String of(Deprecation deprecation) {
     var field = deprecation.fields().get(0);
     if (field.isToken() && !deprecation.isToken()) {

@@ -78,8 +78,8 @@ public final class History {
   }
 
   /**
-   * Returns whether the field's name, or its tally's name, has had different types or units in
-   * different releases.
+   * Returns whether the field's name has had different types or units in different releases. For an
+   * entry in counts or versions by name, the enclosing field's name counts.
    */
   public boolean isRetyped(SchemaField field) {
     return retyped.contains(field.sentKey());
@@ -140,9 +140,9 @@ public final class History {
   }
 
   /**
-   * Returns whether a message may lack a token of a tally or list although its server has that
-   * token. An operator who opted in to an earlier release's list does not send tokens that were
-   * added later, and the message does not show that.
+   * Returns whether a message may omit this entry of its counts or versions by name although the
+   * server has it. An operator who opted in to an earlier release's list of names does not send
+   * names that were added later, and the message does not show that.
    */
   public boolean mayBeWithheld(SchemaField token) {
     if (!token.isListed() || newest().isOptOut()) {

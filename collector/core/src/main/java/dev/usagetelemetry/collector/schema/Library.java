@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A library whose version a product reports in a field for which its profile names packages. It is
+ * A library whose version a product reports in a field, and whose packages the schema names. It is
  * checked for advisories and support like a component.
  *
  * @param id the product's id and the library's name, such as {@code spring-boot:log4j}, because two
- *     vendors may use one name for different libraries
+ * vendors may use one name for different libraries
  * @param packages the library's package URLs (purls)
  */
 public record Library(String id, String name, SchemaField field, List<String> packages) {
@@ -41,8 +41,8 @@ public record Library(String id, String name, SchemaField field, List<String> pa
   }
 
   /**
-   * Returns the dotted path of the version field. Notices name the library by that path, because
-   * the agent knows it from its profile.
+   * Returns the dotted path of the library's version field, which is the name by which the agent
+   * knows the library.
    */
   public String key() {
     return String.join(".", field.sentAs());

@@ -19,7 +19,6 @@ public record NamedSchema(String id, Path file) {
    */
   private static final String UNNAMED = "schema";
 
-  /** Returns whether a text is a valid product id. */
   public static boolean isId(String text) {
     return text.matches(ID);
   }

@@ -60,8 +60,9 @@ public record Product(
   }
 
   /**
-   * Returns the id of the agent's profile that the schema was made from, which differs from the
-   * product's id if a vendor has renamed it. It is empty for schemas up to 1.0.0-rc.2.
+   * Returns the id of the agent's profile (its description of a server) that the schema was made
+   * from. It differs from the product's id if a vendor has renamed it, and is empty for schemas up
+   * to 1.0.0-rc.2.
    */
   public Optional<String> profile() {
     return history.newest().profile();
@@ -81,7 +82,6 @@ public record Product(
         .reduce(List.of(), (older, newer) -> newer.isEmpty() ? older : newer);
   }
 
-  /** Returns whether the product's messages have a node id. */
   public boolean hasNodes() {
     return fields.stream().anyMatch(SchemaField::isNode);
   }

@@ -91,7 +91,6 @@ public final class Products {
     return new Products(new LinkedHashMap<>(products), products, builtIns, deleted);
   }
 
-  /** Parses a standalone product from the text of its schema. */
   public static Product read(String id, String schema) {
     return new ProductReader(id, DeletedFields.NONE).add(schema).product();
   }
@@ -138,14 +137,13 @@ public final class Products {
   }
 
   /**
-   * Returns the display names, by id, of the built-in profiles that report only as part of another
+   * Returns the display names, by id, of the built-in software that reports only as part of another
    * product.
    */
   public Map<String, String> components() {
     return builtIns.components();
   }
 
-  /** Returns the built-in profiles, by id. */
   public Map<String, BuiltInProfile> profiles() {
     return builtIns.profiles();
   }
@@ -195,7 +193,6 @@ public final class Products {
     return known.containsKey(id) && !builtIns.schemas().containsKey(id);
   }
 
-  /** Returns whether this is the id of a known product or a built-in component. */
   public boolean knows(String id) {
     return known.containsKey(id) || components().containsKey(id);
   }

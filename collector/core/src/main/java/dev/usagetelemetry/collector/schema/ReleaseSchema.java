@@ -19,8 +19,8 @@ public record ReleaseSchema(
   }
 
   /**
-   * Returns the id of the profile that the schema was made from. It is empty for schemas up to
-   * 1.0.0-rc.2.
+   * Returns the id of the agent's profile (its description of a server) that the schema was made
+   * from. It is empty for schemas up to 1.0.0-rc.2.
    */
   public Optional<String> profile() {
     return Annotations.of(document).text("profile");

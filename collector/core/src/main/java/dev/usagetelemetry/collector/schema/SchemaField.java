@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * One field of a product's messages.
  *
  * @param path the field's keys, unique within its product. If a later release changed the field's
- *     type, the earlier field has a suffix, as in {@code timeout_seconds}
+ * type, the earlier field has a suffix, as in {@code timeout_seconds}
  * @param about the description; empty if the schema has none
  * @param words the allowed values; empty if the schema lists none
  * @param meaning what the number, or each number in a map, measures
- * @param isListed whether the field is a token of a tally or a name in a list. If the message has
- *     the tally or list, a missing entry means "none", not "unknown"
+ * @param isListed whether the field is an entry in a tally (counts by name) or a list (versions by
+ * name). If the message has that tally or list, a missing entry means "none", not "unknown"
  * @param sentAs the field's JSON path in a message
  */
 public record SchemaField(
@@ -48,10 +48,7 @@ public record SchemaField(
   /** The JSON key for the time span that a message's usage counters and peaks cover. */
   public static final String COUNTED_FOR = "countedFor";
 
-  /**
-   * The version that is stored for a name in a list, such as a library, that the node does not
-   * have.
-   */
+  /** The version that is stored for a library or the like that the node does not have. */
   public static final String NONE = "none";
 
   /** What a numeric field measures, which decides how its values may be combined. */
@@ -69,11 +66,9 @@ public record SchemaField(
     PEAK
   }
 
-  /** The type of a field's values. */
   public enum Kind {
     /** A whole number. */
     SIZE("BIGINT"),
-    /** True or false. */
     FLAG("BOOLEAN"),
     /** A short text, such as a word from a fixed list, a version or a processor type. */
     WORD("VARCHAR"),
@@ -111,7 +106,10 @@ public record SchemaField(
     return isListed && kind == Kind.SIZE;
   }
 
-  /** Groups the fields that are entries of a tally by the tally's key, keeping their order. */
+  /**
+   * Groups the entries of tallies (counts by name) by their top-level key, keeping their order.
+   * Other fields are left out.
+   */
   public static Map<String, List<SchemaField>> tallies(List<SchemaField> fields) {
     return fields.stream()
         .filter(SchemaField::isToken)
@@ -134,7 +132,7 @@ public record SchemaField(
 
   /**
    * Returns the name under which {@link #UNKNOWN} lists this field if its value was dropped. For an
-   * entry of a tally or list, that is the name of the whole tally or list.
+   * entry in counts or versions by name, that is the enclosing field's name.
    */
   public String sentKey() {
     return isListed ? sentAs.get(0) : String.join(".", sentAs);
@@ -168,8 +166,8 @@ public record SchemaField(
   }
 
   /**
-   * Returns whether a JSON path is an entry of a tally or list. Such entries begin with an
-   * uppercase letter, whereas the fields of a section begin with a lowercase letter.
+   * Returns whether a JSON path is an entry in counts or versions by name. Such a path has two
+   * keys, and the second begins with an uppercase letter, unlike an ordinary field.
    */
   public static boolean isListed(List<String> path) {
     return path.size() == 2 && path.get(1).matches("[A-Z].*");

@@ -57,8 +57,8 @@ public record Access(
   }
 
   /**
-   * Reads a variable and trims it, because a secret that comes from a file often ends with a line
-   * break.
+   * Reads a variable and trims it, because a secret from a file often ends with a line break. Fails
+   * if the value is empty or has a character that the locale could not decode.
    */
   private static Optional<String> read(Map<String, String> variables, String name) {
     var value = Optional.ofNullable(variables.get(name)).map(String::strip);

@@ -62,8 +62,8 @@ public final class Documents {
   }
 
   /**
-   * Adds the notices for agents, and also serves them at the paths where {@code publish} writes
-   * them.
+   * Adds the notices for agents (advisories, releases and ends of support), and also serves them at
+   * the paths where {@code publish} writes them.
    */
   public Documents with(NoticeDocuments documents) {
     notices = new NoticeReplies(documents);

@@ -93,8 +93,8 @@ final class Guard implements Handler<HttpServerRequest> {
   }
 
   /**
-   * Logs a warning, at most once, if the page has no password. Call it on any sign that other
-   * machines can reach the collector.
+   * Logs a warning, at most once, if the page has no password and {@code --own-fleet} is off. Call
+   * it on any sign that other machines can reach the collector.
    */
   void warnIfPublic() {
     if (access.password() == null && !access.isOwnFleet() && !hasWarned.getAndSet(true)) {

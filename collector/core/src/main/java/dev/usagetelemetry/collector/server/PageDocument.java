@@ -29,12 +29,10 @@ final class PageDocument {
   private final String type;
   private volatile @Nullable Prepared last;
 
-  /** Creates a document that is served with the given {@code Content-Type}. */
   PageDocument(String type) {
     this.type = type;
   }
 
-  /** Returns the reply that serves {@code text} to a request with the given headers. */
   Reply reply(String text, MultiMap request) {
     var page = last;
     if (page == null || !page.text().equals(text)) {

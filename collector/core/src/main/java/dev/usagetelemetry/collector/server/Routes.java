@@ -38,7 +38,7 @@ final class Routes {
 
   private final Supplier<Documents> documents;
 
-  /** The intake, or null in a process that receives no messages over HTTP. */
+  /** Null in a process that receives no messages over HTTP. */
   private final @Nullable Intake intake;
 
   Routes(Supplier<Documents> documents, @Nullable Intake intake) {
@@ -119,8 +119,8 @@ final class Routes {
   }
 
   /**
-   * Returns whether a GET asks for notices by its header. The agent's command line sends that GET
-   * to the URL for messages, which may also be the URL of the page.
+   * Returns whether a GET has the header that asks for notices (such as advisories). The agent's
+   * command line sends it to the URL for messages, which may also be the URL of the page.
    */
   private boolean asksForNotices(HttpServerRequest request) {
     if (intake == null

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Answers requests for the page's figures as Prometheus metrics. A scraper gives up after ten
- * seconds, and the page of a large fleet takes longer. So a scrape starts computing a new page, but
- * gets the metrics of the previous page.
+ * seconds, and the page of a large fleet takes longer. So while a new page is computed, a scraper
+ * gets the previous metrics, or none before the first page.
  */
 final class Scrapes {
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
  * @param messages the number of messages in the file that are deleted or lose a field
  */
 public record AffectedFile(Path file, Kind kind, long messages) {
-  /** The kind of an affected file, which decides what the deletion does with it. */
   public enum Kind {
     /** A day's file, which is rewritten without the deleted data, or removed if nothing is left. */
     DAY,
@@ -17,7 +16,7 @@ public record AffectedFile(Path file, Kind kind, long messages) {
     /** A damaged write-ahead log, in which only the selected data is overwritten. */
     LOG,
     /**
-     * A file that cannot be searched but is selected as a whole, so all its content is discarded.
+     * A file that a deletion covers entirely, so its content is discarded without being searched.
      */
     DISCARDED,
     /**

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the stored days of a data folder: packs each past day into Parquet files, hands the files
- * to readers, and removes expired days.
+ * Manages the stored days of a data folder: converts each past day into Parquet files, hands the
+ * files to readers, and removes expired days.
  */
 public final class Archive {
 
@@ -57,7 +57,6 @@ public final class Archive {
     this.expiry = new Expiry(data, nanoTime);
   }
 
-  /** Replaces the products, after their schemas were reloaded. */
   public synchronized void use(Products products) {
     writer = new ParquetWriter(data, products);
     copies = new OpenDayCopies(data, writer);
@@ -69,13 +68,14 @@ public final class Archive {
   }
 
   /**
-   * Packs past days and removes expired days while this process stores messages through {@code
-   * store}.
+   * Converts past days to Parquet and removes expired days, while this process stores messages
+   * through {@code store}.
    */
   synchronized void tidy(LocalDate today, Period keep, DayWriter store) throws IOException {
     var lock = data.filesLock().share();
     try (lock) {
-      // Expire before packing, because a day that always fails to pack must be removed too.
+      // Remove expired days first, because a day that always fails to convert to Parquet must be
+      // removed too.
       expiry.remove(today, keep);
       for (var day : data.openDays()) {
         if (day.isBefore(today)) {
@@ -99,7 +99,6 @@ public final class Archive {
     }
   }
 
-  /** Computes a result from the Parquet files of the archive. */
   public interface Reading<T> {
     /**
      * Computes the result.
@@ -192,8 +191,8 @@ public final class Archive {
    * Opens the DuckDB file of a day for reading. If another process holds the file of a past day,
    * waits for it, because a page without that day would look complete.
    *
-   * @return null if the day was packed in the meantime, or if it is not over and another process is
-   *     writing it
+   * @return null if the file is gone, as after its conversion to Parquet, or if the day is not over
+   * and another process is writing it
    */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {
@@ -223,8 +222,8 @@ public final class Archive {
   }
 
   /**
-   * Adds the packed Parquet files to the temporary copies of unpacked days. A packed file is
-   * skipped if its day has a copy, because the copy already includes its rows.
+   * Adds the permanent Parquet files to the temporary copies of days that are still in DuckDB
+   * files. A file is skipped if its day has a copy, which already includes its rows.
    */
   private Map<String, List<Path>> withPacked(Map<String, List<Path>> open) throws IOException {
     var files = new TreeMap<>(open);

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Packs past days and removes expired days in the background: at the collector's start, every ten
- * minutes, and right after midnight UTC, so that a page made at night includes the day before.
+ * Converts past days to Parquet and removes expired days in the background: at the collector's
+ * start, every ten minutes, and right after midnight UTC, so that a page made at night includes the
+ * day before.
  */
 public final class ArchiveMaintenance {
 
@@ -21,7 +22,6 @@ public final class ArchiveMaintenance {
 
   private ArchiveMaintenance() {}
 
-  /** Starts the maintenance on a daemon thread. */
   public static void start(Archive archive, DayWriter store, Period keep) {
     var thread = new Thread(() -> tidy(archive, store, keep), "tidying");
     thread.setDaemon(true);

@@ -31,8 +31,9 @@ final class Columns {
   private final Map<StoredColumn, String> values = new LinkedHashMap<>();
 
   /**
-   * Maps an SQL condition to its column alias. Each condition says whether a tally or list is
-   * complete, so that a token missing from it means "none". It is computed once for all tokens.
+   * Maps an SQL condition to its column alias. Each condition says whether a section of counts or
+   * versions by name is complete, so that a missing name means "none". It is computed once for all
+   * names.
    */
   private final Map<String, String> conditions = new LinkedHashMap<>();
 
@@ -132,15 +133,18 @@ final class Columns {
     return kind == Kind.TIME_SPAN ? TIME_SPAN_AS_SECONDS.formatted(value) : value;
   }
 
-  /** Returns the SQL literal that is stored for a token that is missing from its tally or list. */
+  /**
+   * Returns the SQL literal for a name that a message's counts or versions by name omit: 0 for a
+   * count, and otherwise the word for "none".
+   */
   static String none(Kind kind) {
     return kind == Kind.SIZE ? "0" : DuckDb.quoteLiteral(SchemaField.NONE);
   }
 
   /**
-   * Returns the alias of a condition that is true if a message has the tally or list {@code key},
-   * and the intake dropped no token from it. Only then does a missing token mean "none" rather than
-   * "unknown".
+   * Returns the alias of a condition that is true if a message has the section {@code key} (counts
+   * or versions by name), and the collector dropped no entry from it. Only then does a missing name
+   * mean "none" rather than "unknown".
    */
   private String isComplete(String key, Kind kind) {
     var sql =

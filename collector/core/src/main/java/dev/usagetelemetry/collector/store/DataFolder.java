@@ -104,8 +104,8 @@ public final class DataFolder {
   }
 
   /**
-   * Returns the lock that readers and packers share and that a deletion holds exclusively, so that
-   * no copy or summary is made from data that is being deleted.
+   * Returns the lock that is shared while days are read or converted to Parquet. A deletion holds
+   * it exclusively, so that no copy or summary is made from data that is being deleted.
    */
   FolderLock filesLock() {
     return filesLock;
@@ -183,9 +183,7 @@ public final class DataFolder {
     return root.resolve(product).resolve("schemas");
   }
 
-  /**
-   * Records the unpacked days whose DuckDB file the current read could not open, for {@link #gaps}.
-   */
+  /** Records the days whose DuckDB file the current read could not open, for {@link #gaps}. */
   void skipped(List<LocalDate> days) {
     skipped = List.copyOf(days);
   }
@@ -205,14 +203,16 @@ public final class DataFolder {
     return List.copyOf(gaps);
   }
 
-  /** Returns the stored days of all products, open or packed, that lie after {@code today}. */
+  /** Returns the stored days of all products that lie after {@code today}. */
   public List<LocalDate> daysAfter(LocalDate today) throws IOException {
     var days = packedDays();
     days.addAll(openDays());
     return List.copyOf(days.tailSet(today, false));
   }
 
-  /** Returns the path of the cached query results for a packed day. They can be recomputed. */
+  /**
+   * Returns the path of the cached query results for a day's Parquet file. They can be recomputed.
+   */
   Path summary(String product, LocalDate day) {
     return root.resolve(SUMMARIES).resolve(product).resolve(day + ".json");
   }
@@ -230,8 +230,8 @@ public final class DataFolder {
   }
 
   /**
-   * Removes the temporary Parquet copies of unpacked days from the scratch folders of all
-   * processes. A running collector makes its copies again when it needs them.
+   * Removes the temporary Parquet copies of DuckDB files from the scratch folders of all processes.
+   * A running collector makes its copies again when it needs them.
    */
   void removeCopies() throws IOException {
     for (var process : list(root.resolve(SCRATCH))) {
@@ -269,9 +269,7 @@ public final class DataFolder {
         .toList();
   }
 
-  /**
-   * Removes a day's DuckDB file and its write-ahead log, after the day was packed or has expired.
-   */
+  /** Removes a day's DuckDB file and its write-ahead log. */
   void removeOpenDay(LocalDate day) throws IOException {
     // Remove the write-ahead log first: DuckDB would replay a leftover log into a new, empty file.
     Files.deleteIfExists(Path.of(openDay(day) + ".wal"));
@@ -297,7 +295,7 @@ public final class DataFolder {
     return !days().isEmpty() || Files.exists(deletionMark());
   }
 
-  /** Returns all days that have a packed, an unpacked or a damaged file. */
+  /** Returns all days that have a Parquet file, a DuckDB file or a damaged file. */
   NavigableSet<LocalDate> days() throws IOException {
     var days = packedDays();
     days.addAll(openDays());
@@ -314,7 +312,7 @@ public final class DataFolder {
     return days;
   }
 
-  /** Returns the days that have a DuckDB file because they are not packed yet, oldest first. */
+  /** Returns the days that still have a DuckDB file, oldest first. */
   List<LocalDate> openDays() throws IOException {
     return days(root, OPEN_DAY);
   }

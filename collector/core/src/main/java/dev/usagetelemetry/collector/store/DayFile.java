@@ -125,7 +125,6 @@ public final class DayFile {
     }
   }
 
-  /** Returns the path of a DuckDB file's write-ahead log. */
   static Path log(Path file) {
     return Path.of(file + ".wal");
   }

@@ -83,8 +83,8 @@ public final class DayWriter implements AutoCloseable {
   }
 
   /**
-   * Blocks writes to a day until the result is closed. Packing needs that, because it removes the
-   * day's DuckDB file afterward.
+   * Makes writes to a day fail until the result is closed, so that the day's DuckDB file can be
+   * converted to Parquet and removed.
    */
   synchronized Closeable reserve(LocalDate day) {
     if (isOpen(day)) {

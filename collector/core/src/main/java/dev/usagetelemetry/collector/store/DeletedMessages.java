@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The list of deleted messages ({@code deleted-messages.txt}), which keeps a replay of the Kafka
- * topic from storing them again. Receipts and versions are listed as digests, because no file may
- * keep a deleted value.
+ * topic from storing them again. Receipts (the ids by which a sender can have its messages deleted)
+ * and versions are listed as digests, because no file may keep a deleted value.
  */
 final class DeletedMessages {
 
@@ -29,8 +29,8 @@ final class DeletedMessages {
    * One deletion, which is one line of the list. An empty list of products, days, versions or
    * receipts matches every message.
    *
-   * @param beforeDay together with {@code beforePosition}, limits the deletion to messages that had
-   *     already arrived. Later messages of the same day or version were not deleted
+   * @param beforeDay with {@code beforePosition}, limits a deletion without a receipt to messages
+   * that had already arrived: those of earlier days, and those at earlier Kafka offsets
    */
   private record Entry(
       List<String> product,
@@ -55,7 +55,6 @@ final class DeletedMessages {
     this.entries = entries;
   }
 
-  /** Parses lines of {@code deleted-messages.txt}. */
   static DeletedMessages of(List<String> lines, DataFolder data) throws IOException {
     var entries = new ArrayList<Entry>();
     for (var line : lines) {

@@ -33,7 +33,7 @@ public final class Deletion {
   private final boolean isErasing;
   private final List<AffectedFile> findings = new ArrayList<>();
 
-  /** The Kafka offsets up to which the unpacked days searched so far had been filled. */
+  /** The highest Kafka offsets in the DuckDB files that were searched so far. */
   private TopicPosition readUntil = TopicPosition.NONE;
 
   private Deletion(DataFolder data, Selection selection, boolean isErasing) {
@@ -132,8 +132,8 @@ public final class Deletion {
   }
 
   /**
-   * Searches or erases the days that are not packed yet. The writing lock makes incoming messages
-   * wait, so it is taken only if the selection may affect such a day.
+   * Searches or erases the days that are still in DuckDB files. The writing lock makes incoming
+   * messages wait, so it is taken only if the selection may affect such a day.
    */
   private void openDays() throws IOException, SQLException, InterruptedException {
     if (selection instanceof Selection.Messages
@@ -239,7 +239,7 @@ public final class Deletion {
   }
 
   /**
-   * Records a finding for a leftover file and, when erasing, replaces its content with {@code
+   * Adds a leftover file to the affected files and, when erasing, replaces its content with {@code
    * bytes}. A file that becomes empty is deleted, unless it is named {@code *.damaged}: that name
    * is how the page knows that the day has a gap.
    */

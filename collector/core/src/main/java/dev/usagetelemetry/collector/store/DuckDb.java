@@ -21,8 +21,8 @@ public final class DuckDb {
   private static final String OLDEST_READER = "v1.2.0";
 
   /**
-   * The number of columns above which a table counts as wide. That happens only with a large tally,
-   * which has a column for each token.
+   * The number of columns above which a table counts as wide, as when a field has hundreds of
+   * counters, each in its own column.
    */
   public static final int MANY_COLUMNS = 200;
 

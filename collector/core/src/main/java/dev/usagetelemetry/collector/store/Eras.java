@@ -20,9 +20,8 @@ public final class Eras {
   private Eras() {}
 
   /**
-   * Returns an SQL condition for the use of a deprecated feature that is NULL instead of false if
-   * the row's release cannot report the value that shows the use. {@link PackedDays} does the same
-   * for the tokens of a tally.
+   * Returns an SQL condition for the use of a deprecated feature. If a certain value shows the use
+   * and the row's release cannot report that value, it is NULL instead of false.
    *
    * @param isUsed an SQL condition over rows that have the column {@code version}
    */
@@ -80,8 +79,8 @@ public final class Eras {
   }
 
   /**
-   * Builds nested SQL CASE expressions that find the era's index by binary search over the first
-   * versions of the eras, because a product may have hundreds of releases.
+   * Builds nested SQL CASE expressions that find a version's era (range of releases with one
+   * schema) by binary search, because a product may have hundreds of releases.
    */
   private static String search(List<List<Long>> beginnings, int from, int to) {
     if (to - from == 1) {
@@ -97,7 +96,8 @@ public final class Eras {
   }
 
   /**
-   * Returns an SQL condition that is true if a row belongs to one of the wanted eras.
+   * Returns an SQL condition that is true if a row belongs to a wanted era (range of releases with
+   * one schema).
    *
    * @param number SQL for the index of the row's era, from {@link #number}
    */

@@ -46,7 +46,10 @@ public final class Expiry {
     this.hourBegan = nanoTime.getAsLong();
   }
 
-  /** Removes the days that are older than {@code keep}, even those that could not be packed. */
+  /**
+   * Removes the days that are older than {@code keep}. If they are many or long overdue, it first
+   * only warns, and removes them in a call an hour later.
+   */
   void remove(LocalDate today, Period keep) throws IOException {
     makeRoom(data, today, keep);
     var now = nanoTime.getAsLong();
@@ -81,8 +84,8 @@ public final class Expiry {
   }
 
   /**
-   * Removes expired days at once if the disk is full. A collector calls this before it starts,
-   * because even starting writes files.
+   * Removes a few of the oldest expired days at once if the disk is full. A collector calls this
+   * before it starts, because even starting writes files.
    */
   public static void makeRoom(Path folder, LocalDate today, Period keep) throws IOException {
     makeRoom(DataFolder.toRead(folder), today, keep);
@@ -90,7 +93,7 @@ public final class Expiry {
 
   /**
    * Removes a few of the oldest expired days without the usual one-hour delay if the disk is full.
-   * Their age is counted from the last packed day, so that a wrong system clock makes no day
+   * Their age is counted from the last Parquet file, so that a wrong system clock makes no day
    * expire.
    */
   private static void makeRoom(DataFolder data, LocalDate today, Period keep) throws IOException {

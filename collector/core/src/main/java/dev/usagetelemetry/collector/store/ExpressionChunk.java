@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A chunk of a long list of SQL expressions. A tally has up to 1,000 tokens, and one query that
+ * A chunk of a long list of SQL expressions. A field can have 1,000 counters, and one query that
  * groups by all of them would not fit into memory.
  *
  * @param first the zero-based index of the chunk's first expression in the whole list

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A snapshot of how far a data folder has read its Kafka topic. Each unpacked day stores its own
- * offsets, and one file stores those of all packed days. The highest offset counts, so rewinding
- * has to change all of them.
+ * A snapshot of how far a data folder has read its Kafka topic. Each day's DuckDB file stores its
+ * own offsets, and one file stores those of all days in Parquet. The highest offset counts, so
+ * rewinding has to change all of them.
  */
 final class FolderPosition {
 
@@ -36,8 +36,8 @@ final class FolderPosition {
     hasMessages = !data.packedDays().isEmpty();
     var lock = data.writingLock().share();
     try (lock) {
-      // Read the unpacked days first. If one is packed in the meantime, its offsets are then found
-      // in topic-position.txt, which is read afterward.
+      // Read the DuckDB files first. If one is converted to Parquet in the meantime, its offsets
+      // are then found in topic-position.txt, which is read afterward.
       for (var day : data.openDays()) {
         readOpenDay(day, today);
       }
@@ -116,8 +116,8 @@ final class FolderPosition {
   }
 
   private void moveBackTo(TopicPosition limit) throws IOException, SQLException {
-    // Rewind the unpacked days first, because packing a day merges its offsets into those of the
-    // packed days, which would undo their rewind.
+    // Rewind the DuckDB files first, because converting one to Parquet merges its offsets into
+    // topic-position.txt, which would undo that file's rewind.
     for (var day : ofOpenDays.entrySet()) {
       if (day.getValue().exceeds(limit)) {
         writer.write(day.getKey(), open -> open.limitPosition(limit));

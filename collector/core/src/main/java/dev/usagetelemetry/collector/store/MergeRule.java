@@ -20,11 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Merges two messages of the same node and day into one (contributing/decisions/0040). The later
- * message wins, with three exceptions: usage counters add up, the highest peak stays, and a
- * deprecated feature stays used. If both messages are coarse (rounded), the larger counter is kept,
- * because a sum would not be one of the rounding steps.
+ * message wins, except that usage counters and the time they cover add up, the highest peak stays,
+ * and a deprecated feature stays used. If both messages have rounded numbers, the larger counter is
+ * kept, because a sum would not be one of the rounding steps.
  *
- * <p>Unpacked days, packed days and OpenSearch all use this rule. The class is not thread-safe.
+ * <p>DuckDB files, Parquet files and OpenSearch all use this rule. The class is not thread-safe.
  */
 final class MergeRule {
 
@@ -98,9 +98,9 @@ final class MergeRule {
   }
 
   /**
-   * Returns the JSON paths of the usage counters and peaks of an era (a range of releases). A tally
-   * is listed as a whole, which also covers tokens that no schema here knows, unless its type
-   * differs between releases.
+   * Returns the JSON paths of the usage counters and peaks of an era (a range of releases). A
+   * section of counters by name has one path, which also covers names that no schema here knows,
+   * unless its type differs between releases.
    */
   private Map<List<String>, SchemaField.Meaning> countersOf(Era era) {
     var paths = new LinkedHashMap<List<String>, SchemaField.Meaning>();
@@ -127,8 +127,8 @@ final class MergeRule {
   }
 
   /**
-   * Copies the earlier message's mark that the intake dropped a value at {@code path} to the later
-   * message, because a sum with an unknown part is incomplete too.
+   * Copies the earlier message's record that the collector dropped a value at {@code path} to the
+   * later message, because a sum with an unknown part is incomplete too.
    */
   private static void keepLoss(ObjectNode earlier, ObjectNode later, List<String> path) {
     var name = String.join(".", path);

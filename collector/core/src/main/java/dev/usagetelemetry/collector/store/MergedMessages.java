@@ -20,12 +20,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the {@link MergeRule} to one product's messages in a day's DuckDB file, and to the rows
- * that are already packed for that day. The result has one message for each node and service label,
- * so two services that share a node id stay separate.
+ * Applies the {@link MergeRule} to one product's messages in a day's DuckDB file, and to that day's
+ * existing Parquet rows. The result has one message for each node and service label, so two
+ * services that share a node id stay separate.
  *
  * <p>Each row lists the fingerprints of its messages. So a message counts once, even if a sender, a
- * replay of the Kafka topic or a second packing after a crash repeats it.
+ * replay of the Kafka topic or a second conversion after a crash repeats it.
  */
 final class MergedMessages {
 
@@ -43,9 +43,8 @@ final class MergedMessages {
           .formatted(DuckDb.quoteLiteral(StoredMessage.ARRIVAL));
 
   /**
-   * Finds the nodes that need merging: those with several new messages ({@code %1$s}), or with a
-   * new message and an already packed row ({@code %2$s}). Most nodes send one message a day, and so
-   * are not among them.
+   * Finds the nodes that need merging: those with several new messages ({@code %1$s}), and those
+   * with both a new message and an existing Parquet row ({@code %2$s}).
    */
   private static final String SHARED =
       """
@@ -55,8 +54,9 @@ final class MergedMessages {
       """;
 
   /**
-   * Collects what has to be merged, sorted by node: first the node's packed rows ({@code %2$s}) as
-   * JSON with a NULL fingerprint, and then its new messages ({@code %1$s}) in order of arrival.
+   * Collects what has to be merged, sorted by node: first the node's existing Parquet rows ({@code
+   * %2$s}) as JSON with a NULL fingerprint, and then its new messages ({@code %1$s}) in order of
+   * arrival.
    */
   private static final String PARTS =
       """
@@ -79,7 +79,10 @@ final class MergedMessages {
       UNION ALL SELECT node, body, fingerprints::UINTEGER[] FROM merged
       """;
 
-  /** The packed rows and the new messages (by fingerprint) of one node under one service label. */
+  /**
+   * The existing Parquet rows and the new messages (by fingerprint) of one node under one service
+   * label.
+   */
   private static final class Sender {
     final List<ObjectNode> rows = new ArrayList<>();
     final Map<Long, String> messages = new LinkedHashMap<>();

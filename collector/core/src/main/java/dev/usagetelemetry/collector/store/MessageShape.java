@@ -119,8 +119,8 @@ final class MessageShape {
   }
 
   /**
-   * Infers the kind of a JSON value. Returns null for a section, a tally or a list, whose keys each
-   * get their own column.
+   * Infers the kind of a JSON value. Returns null for an object whose keys each get their own
+   * column, and for an array or a JSON null.
    */
   private @Nullable Kind kind(JsonNode value) {
     if (value.isBoolean()) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Maintains temporary Parquet copies of the days that are not packed yet, because the page's
+ * Maintains temporary Parquet copies of the days that are still in DuckDB files, because the page's
  * queries read only Parquet. A copy stays in the scratch folder, so the next page converts only the
  * messages that have arrived since.
  */
@@ -29,7 +29,8 @@ final class OpenDayCopies {
    * The Parquet copy of one day.
    *
    * @param rows the number of rows of the day's DuckDB file that were copied
-   * @param source a stamp that changes if the DuckDB file or a packed file of the day is replaced
+   * @param source a stamp that changes if the day's DuckDB file or a permanent Parquet file is
+   * replaced
    * @param files the copy's files, by product id
    */
   private record Copy(long rows, String source, Map<String, Path> files) {}
@@ -93,7 +94,7 @@ final class OpenDayCopies {
     return source.toString();
   }
 
-  /** Removes the copies of the days that have since been packed or have expired. */
+  /** Removes the Parquet copies of the days that no longer have a DuckDB file. */
   void removeOutdated() throws IOException {
     var open = data.openDays();
     copies.keySet().retainAll(open);

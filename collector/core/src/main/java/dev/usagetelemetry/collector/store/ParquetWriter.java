@@ -37,10 +37,7 @@ final class ParquetWriter {
         KV_METADATA {format: '2'})
       """;
 
-  /**
-   * Adds the day's already packed rows of nodes that have no new message. Such rows exist after a
-   * late message, or if the clock was set back.
-   */
+  /** Adds the day's existing Parquet rows of nodes that have no new message. */
   private static final String OLDER = "UNION ALL BY NAME FROM %s ANTI JOIN %s USING (node)";
 
   /**

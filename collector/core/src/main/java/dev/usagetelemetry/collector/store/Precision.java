@@ -19,8 +19,8 @@ public final class Precision {
   private static final String JAVA = "environment.javaVersion";
 
   /**
-   * A regular expression that matches only in the JSON of an exact (unrounded) message. It means
-   * the same in Java and in DuckDB.
+   * A regular expression, the same in Java and in DuckDB, that finds a sign in a message's JSON
+   * that its numbers are not rounded.
    */
   private static final String EXACT =
       String.join(

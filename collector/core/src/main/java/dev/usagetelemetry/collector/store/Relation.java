@@ -53,7 +53,6 @@ public final class Relation {
     return new Relation(connection, DuckDb.quoteIdentifier(table));
   }
 
-  /** Returns a relation for another query on the same connection. */
   public Relation derive(String query) {
     return of(connection, query);
   }

@@ -27,7 +27,6 @@ public final class Rows {
     }
   }
 
-  /** Is called for each row, with the result set positioned on that row. */
   interface Visitor {
     void visit(ResultSet row) throws SQLException;
   }

@@ -16,7 +16,6 @@ import java.util.TreeMap;
  * (contributing/decisions/0038).
  */
 public final class ServiceColumns {
-  /** The column with the service label. */
   public static final String SERVICE = "_service";
 
   /**

@@ -5,7 +5,6 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Parses stored messages. */
 final class StoredJson {
 
   /**

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Caches the results of queries over a product's packed days, in one JSON file for each day. A
+ * Caches the results of queries over a product's Parquet files, in one JSON file for each day. A
  * cached result is used only while its query and its input files are unchanged. A cache file that
  * is missing, damaged or unwritable costs only time.
  */
@@ -110,7 +110,10 @@ public final class Summaries {
     }
   }
 
-  /** Writes the changed cache files of packed days, unless the data folder is read-only. */
+  /**
+   * Writes the changed cache files of the days that have a permanent Parquet file, unless the data
+   * folder is read-only. A failure is only logged.
+   */
   public void save() {
     if (data.isReadOnly()) {
       return;

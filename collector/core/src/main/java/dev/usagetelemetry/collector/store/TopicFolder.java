@@ -163,10 +163,7 @@ public final class TopicFolder implements TopicStore {
     return lines;
   }
 
-  /**
-   * Closes the open DuckDB file, unless it is today's and no deletion is waiting. The next message
-   * will need today's file.
-   */
+  /** Closes the open DuckDB file if a deletion is waiting for it, or if it is not today's. */
   @Override
   public void releaseFiles() {
     if (data.writingLock().isTaken()) {

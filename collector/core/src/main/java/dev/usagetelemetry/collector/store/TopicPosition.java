@@ -15,9 +15,9 @@ import org.duckdb.DuckDBConnection;
 /**
  * How far a data folder has read a Kafka topic: the offset of the next message in each partition.
  *
- * <p>An unpacked day stores its offsets in the same transaction as its messages, and packing moves
- * them to {@code topic-position.txt}. So a backup of the folder has offsets that fit its messages,
- * and a lost day is read again.
+ * <p>A day's DuckDB file stores its offsets in the same transaction as its messages. When it is
+ * converted to Parquet, they move to {@code topic-position.txt}. So a backup of the folder has
+ * offsets that fit its messages, and a lost day is read again.
  *
  * @param next the offsets, by the name from {@link #partition}
  */

@@ -77,20 +77,26 @@ public final class Breakdown {
     return rounder.proportion(count, all, new Figure(count.shown()).percentOf(new Figure(whole)));
   }
 
-  /** Returns the number of all nodes, including those of a hidden group. */
+  /**
+   * Returns the number of all nodes, including those of a hidden group. It may be 0 if no group has
+   * a published number.
+   */
   public Figure total() {
     return new Figure(total);
   }
 
   /**
-   * Breaks down the nodes of another day by the same property. If a number must be approximate, the
-   * same group is chosen if possible.
+   * Breaks down the nodes of another day by the same property. If one group's number must be
+   * approximate, it prefers the group that is approximate here.
    */
   public Breakdown next(Map<String, Headcount> nodes) {
     return Grouping.of(rounder.minGroup(), Integer.MAX_VALUE, nodes).breakdown(rounder, blurred);
   }
 
-  /** Returns the same groups, with each number rounded to a multiple of {@code step}. */
+  /**
+   * Returns a copy with each group's count rounded to a multiple of {@code step}, but not below the
+   * minimum group size. The total is unchanged.
+   */
   Breakdown roundedTo(long step) {
     var rounded = new LinkedHashMap<>(shown);
     rounded.replaceAll((label, count) -> count.toMultipleOf(step, rounder.minGroup()));
@@ -154,8 +160,8 @@ public final class Breakdown {
   }
 
   /**
-   * Adds up those of the given nodes that the chart's bar with this label includes. A hidden group
-   * is included in the approximate bar.
+   * Adds up those of the given nodes that fall into the bar with this label. Nodes of a group
+   * without a bar fall into the bar with an approximate number, if any, and otherwise into "other".
    */
   private Headcount in(String label, Map<String, Headcount> nodes) {
     var rest = blurred().orElse(Grouping.OTHER);

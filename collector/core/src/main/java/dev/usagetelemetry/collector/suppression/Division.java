@@ -50,8 +50,8 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Creates a division from those of the given groups that have a number. If a small rest is
-   * hidden, "other" is kept too.
+   * Creates a division from the given groups that have a published number, plus "other" if it is
+   * too small to have one.
    */
   public static Division of(
       String id, String title, String about, List<Group> groups, Breakdown nodes) {
@@ -65,9 +65,9 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Returns a copy in which the approximate group and the hidden rest are merged into one group. A
-   * reader can work out the exact size of that merged group, so counting anything within it reveals
-   * nothing about the rest alone.
+   * Returns a copy in which a too small group "other" is merged into the group whose number was
+   * made approximate to hide it. A reader can work out the size of both together anyway, so
+   * counting within them reveals nothing. Without such a group, returns this division.
    */
   public Division withRestMerged() {
     var blurred = nodes.blurred().orElse(null);

@@ -5,9 +5,8 @@ import dev.usagetelemetry.collector.schema.Unit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that may be published. Only this package can create one, through a rule of {@link
- * Threshold}, and every output accepts only this type. A rule that hides a number returns null
- * instead.
+ * A number that may be published, because it has passed the rules that hide small groups. Only this
+ * package can create one. A rule that hides a number returns null instead.
  */
 public final class Figure implements Comparable<Figure> {
 
@@ -46,8 +45,8 @@ public final class Figure implements Comparable<Figure> {
   }
 
   /**
-   * Scales {@code count / total} to a whole such as 100, and rounds it. The result is 0 only for a
-   * count of 0, and the whole only if the count is the total.
+   * Scales {@code count / total} to a whole such as 100, and rounds it. A count above 0 does not
+   * round to 0, nor a count below the total to the whole.
    */
   static long parts(long count, long total, long whole) {
     if (count <= 0 || count >= total) {

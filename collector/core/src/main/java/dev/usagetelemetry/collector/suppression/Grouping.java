@@ -54,9 +54,9 @@ public final class Grouping {
   }
 
   /**
-   * Hides the small groups on all days of a chart at once. If any day hides a group, the days
-   * without "other" are blurred too. Otherwise a step in the line would reveal on which day a few
-   * installations were there.
+   * Hides the small groups on all days of a chart at once. If any day hides a group, one number is
+   * made approximate on the days without "other" too. Otherwise a step in the line would reveal on
+   * which day a few installations were there.
    */
   static <K> Map<K, Breakdown> ofDays(Rounder rounder, Map<K, Map<String, Headcount>> days) {
     var groupings = new LinkedHashMap<K, Grouping>();
@@ -77,8 +77,8 @@ public final class Grouping {
   /**
    * Hides the small groups of a chart that shows a single day.
    *
-   * @param blurredBefore the group that was blurred on the day before, which is blurred again if
-   *     possible
+   * @param blurredBefore the group whose number was approximate on the day before, which is
+   * preferred for that again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
     return breakdown(rounder, hidden(rounder), blurredBefore);
@@ -95,7 +95,7 @@ public final class Grouping {
     if (other.isEnough(rounder.minGroup())) {
       shown.put(OTHER, Rounded.exact(other.count()));
     } else if (mostHidden > 0 && !large.isEmpty()) {
-      // The smallest named group is blurred, unless the group that was blurred the day before is
+      // The smallest named group gets an approximate number, unless the previous day's choice is
       // about as small. If two groups took turns, each change would reveal the size of the hidden
       // group.
       var smallest = large.get(large.size() - 1);

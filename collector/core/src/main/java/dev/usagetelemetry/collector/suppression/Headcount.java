@@ -39,12 +39,11 @@ public record Headcount(long count, double installations, double shares) {
   /** The tolerance for sums of fractions, so that three thirds count as a whole installation. */
   private static final double EPSILON = 1e-6;
 
-  /** Returns the headcount of a number of installations, or of as many standalone nodes. */
+  /** Returns the headcount of a group whose members are each one installation. */
   public static Headcount of(long installations) {
     return new Headcount(installations, (double) installations, (double) installations);
   }
 
-  /** Converts a count of a feature's users into a headcount. */
   public static Headcount of(Users.Part part) {
     return new Headcount(part.count(), part.installations(), part.installations());
   }

@@ -112,8 +112,8 @@ public final class Partition {
   }
 
   /**
-   * Returns the three groups as a survey, which is the only way for other packages to read their
-   * counts.
+   * Returns the counts of yes, unknown and no as a survey, which decides whether a zero may be
+   * published.
    */
   public Survey survey(Completeness completeness) {
     return new Survey(group(Ternary.YES), group(Ternary.UNKNOWN), group(Ternary.NO), completeness);
@@ -129,8 +129,8 @@ public final class Partition {
   }
 
   /**
-   * Divides the members that answer yes into parts, such as severities. The parts' percentages add
-   * up to the percentage of the yeses.
+   * Divides the members that answer yes into parts, such as severities. The parts' percentages,
+   * including hidden ones, add up to that of all yeses.
    *
    * @param completeness whether each member is known to be in the right part
    */

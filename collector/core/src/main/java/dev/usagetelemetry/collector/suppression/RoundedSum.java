@@ -51,7 +51,6 @@ public final class RoundedSum implements Records.Aggregate {
     return new RoundedSum(sum.times(factor), highest * factor, rounded);
   }
 
-  /** Returns whether any node has reported the count. */
   public boolean isReported() {
     return sum.isReported();
   }

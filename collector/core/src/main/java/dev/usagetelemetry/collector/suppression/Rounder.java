@@ -14,8 +14,8 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns the step to which counts of nodes are rounded: {@code minGroup} times the average
-   * number of nodes in an installation.
+   * Returns the step to which counts of nodes are rounded: {@code minGroup} times the rounded
+   * average of nodes per installation, or 1 if nothing is hidden.
    */
   long step(Headcount all) {
     return minGroup <= 1
@@ -35,9 +35,10 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Rounds one part of a whole. A part that is empty or is the whole stays exact. If the part or
-   * its rest is a small group, that group is counted as half of its {@link #limit}. Any other part
-   * is rounded to the nearest multiple of {@code minGroup}.
+   * Rounds one part of a whole. An empty part stays 0, and a part without a rest equals the whole.
+   * If the part or its rest is a small group, the result depends only on that group's {@link
+   * #limit}, not on its size. Any other part is rounded to a multiple of {@code minGroup}, but kept
+   * below the whole.
    *
    * @param whole the published count of both groups together
    */
@@ -71,7 +72,7 @@ record Rounder(int minGroup) {
    * otherwise be far too high.
    *
    * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
-   *     is the same on all days
+   * is the same on all days
    */
   Rounded blur(Headcount large, Headcount hidden, long mostHidden) {
     var both = large.plus(hidden);

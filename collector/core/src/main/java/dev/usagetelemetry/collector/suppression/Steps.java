@@ -33,10 +33,8 @@ final class Steps {
   }
 
   /**
-   * One bar of a chart of numbers: a single step, or several neighboring steps.
-   *
-   * @param from the lowest value
-   * @param to the highest value
+   * One bar of a chart of numbers, which covers the values {@code from} to {@code to}, both
+   * included.
    */
   record Range(Cell cell, long from, long to) {
 
@@ -47,10 +45,10 @@ final class Steps {
   }
 
   /**
-   * Returns the ranges of all nodes, in ascending order. A step with enough installations is a
-   * range of its own. The rare steps between two such steps are merged until a range has enough
-   * installations. If all of them together are too few, {@link Grouping} moves their range into
-   * "other".
+   * Returns the bars of a chart of numbers, in ascending order. A step (such as 20 to 49) with
+   * enough installations is a range of its own. The rare steps between two such steps are merged
+   * until a range has enough installations. If all of them together are too few, {@link Grouping}
+   * moves their range into "other". There are no bars if a single one would cover every value.
    *
    * <p>The ends of a range must not reveal the lowest or highest value of a single installation. So
    * a range of rare steps begins where the previous range ends, and has no upper end if it is the

@@ -112,9 +112,9 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Counts the installations that have a node in each group. A cluster may be in several groups. If
-   * only a few clusters are, they are deducted from the two largest groups, so that the counts add
-   * up to the total and do not reveal them.
+   * Counts the installations that have a node in each group, approximately where an exact count
+   * would reveal a small group. If only a few clusters are in several groups, they are deducted
+   * from the two largest groups, so that the counts add up to the total.
    */
   private List<@Nullable Figure> installations(int at, Division division) {
     var total = overlaps.installations();
@@ -161,8 +161,9 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Returns what a reader could compute from two groups by subtraction. That is null unless one
-   * group contains the other, or they have no node in common.
+   * Returns the nodes that a reader could count by subtraction: the difference if one group
+   * contains the other, or the nodes outside both if they are disjoint. Returns null if they
+   * overlap partly, or if either has no SQL condition.
    */
   private @Nullable Rest rest(int first, int a, int second, int b) {
     var inA = divisions.get(first).groups().get(a).condition();

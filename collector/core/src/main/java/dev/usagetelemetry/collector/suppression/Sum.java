@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Sum implements Records.Aggregate {
 
   /**
-   * The columns by which the first step groups nodes into installations. Several installations may
-   * share a slot, which can only cause more to be hidden.
+   * The columns by which a sum first groups nodes into installations. Several installations may
+   * share a {@code _slot}, which can only cause more to be hidden.
    */
   public static final String BY_INSTALLATION = "_slot, _share";
 
@@ -81,14 +81,14 @@ public final class Sum implements Records.Aggregate {
     return new Sum(isReported, reporters, differing, other, largest);
   }
 
-  /** Returns whether any node has reported the number. */
   boolean isReported() {
     return isReported;
   }
 
   /**
-   * Returns the total with two significant digits, or exactly with {@code --min-group 1}. Returns
-   * null if too few installations contribute, or if one contributes more than half.
+   * Returns the total with two significant digits, or null if too few installations contribute or
+   * one contributes more than half. With {@code --min-group 1} it is exact. It is also null if
+   * nobody reports the number, or if it is too large for a long.
    */
   public @Nullable Figure figure(Threshold threshold) {
     if (!isReported || total >= Long.MAX_VALUE / 2.0) {

@@ -45,10 +45,10 @@ public final class Survey {
 
   /**
    * Adds up surveys that have no member in common. The sum uses only numbers that are published
-   * anyway: a hidden group counts as unknown, with the largest size that it can have.
+   * anyway: a hidden group counts as unknown, with the upper limit of its size.
    *
    * @param completeness whether the list covers all members. The sum is also incomplete if any part
-   *     is
+   * is
    */
   public static Survey sum(List<Survey> parts, Completeness completeness) {
     var yeses = shown(parts, part -> part.yes);
@@ -91,8 +91,8 @@ public final class Survey {
   }
 
   /**
-   * Returns the share of the members that answer yes. If none does, the share is unknown rather
-   * than zero, unless all members have answered and no message is missing.
+   * Returns the share of the members that answer yes. A zero is returned only if there are members,
+   * all have answered, and no message is missing. Any other zero becomes unknown.
    */
   public Proportion yes() {
     return subsetOfYes(yes.share);
@@ -127,7 +127,6 @@ public final class Survey {
     return yes().isNobody();
   }
 
-  /** Returns whether the survey has no members. */
   public boolean isEmpty() {
     return yes.share.total().isZero();
   }

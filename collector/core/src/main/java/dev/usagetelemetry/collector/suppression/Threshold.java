@@ -177,8 +177,8 @@ public final class Threshold {
 
   /**
    * Returns the share that has a property among those that report it, for a chart that {@link
-   * SubtractionGuard} does not check. Both the count and its total are rounded, so that neither
-   * reveals how many do not report the property.
+   * SubtractionGuard} does not check. The count and its total are rounded where they would reveal
+   * how many lack the property or do not report it.
    *
    * @param silent the members whose messages lack the property's field
    * @return null if too few report the property
@@ -234,8 +234,8 @@ public final class Threshold {
   }
 
   /**
-   * Returns a fraction of time in whole percent, rounded down. The fraction is a mean over
-   * installations, so it is hidden if they are too few.
+   * Returns a fraction of time in whole percent, rounded down, but not from above 0 to 0. It is a
+   * mean over installations, so the result is null if they are too few.
    */
   public @Nullable Figure percentOfTime(double share, long installations) {
     return installations < minGroup
@@ -263,8 +263,8 @@ public final class Threshold {
   }
 
   /**
-   * Returns a point in time in seconds since 1970. It could identify a single server, so it is null
-   * unless nothing is hidden.
+   * Returns a point in time in seconds since 1970 with {@code --min-group 1}, and otherwise null,
+   * because it could identify a single server.
    */
   public @Nullable Figure time(Instant moment) {
     return hidesNothing() ? new Figure(moment.getEpochSecond()) : null;

@@ -38,8 +38,8 @@ record Installation(
   private static final double WITHOUT_IDS = 0.02;
 
   /**
-   * The mean days from a release until an installation upgrades to it. Each installation gets one
-   * of these values at random, from eager to idle.
+   * The possible mean delays, in days, from a release until an installation upgrades to it. Each
+   * installation gets one at random.
    */
   private static final List<Integer> MEAN_UPGRADE_DELAYS = List.of(5, 25, 25, 60, 60, 150, 700);
 
@@ -54,8 +54,8 @@ record Installation(
   }
 
   /**
-   * Returns the installation's last day, which is earlier than planned if it leaves after upgrading
-   * to the bad release.
+   * Returns the installation's last day. It is earlier than planned if the installation gives up
+   * after upgrading to the simulated faulty release.
    */
   long last() {
     var taken = taken(SyntheticRelease.BAD, 0);

@@ -22,7 +22,7 @@ final class InstallationGenerator {
 
   private static final double MEAN_AGE_DAYS = 300;
 
-  /** The number of lasting installations that join each day, per node of the first day. */
+  /** The number of long-lived installations that join each day, per node of the first day. */
   private static final double JOIN_RATE = 0.001;
 
   /** The number of short-lived installations on a working day, per node of the first day. */

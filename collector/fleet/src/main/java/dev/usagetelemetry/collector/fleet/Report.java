@@ -23,7 +23,6 @@ public record Report(SyntheticNode node, long day, long started, long uptime) {
     return Math.min(uptime, 24 * 60 * 60);
   }
 
-  /** Returns the JSON message as the agent would send it. */
   public String message() {
     return new SyntheticMessage(this).text();
   }

@@ -30,7 +30,6 @@ public final class Simulation {
       return minutes.stream().mapToLong(Long::longValue).max().orElse(0) / (double) MINUTE;
     }
 
-    /** Returns the average requests per second over the whole day. */
     public double meanPerSecond() {
       return minutes.stream().mapToLong(Long::longValue).sum() / (double) DAY;
     }

@@ -7,8 +7,8 @@ import java.util.function.IntFunction;
 
 /**
  * Generates the pseudonymous ids in a synthetic message, with the same lifetime as the agent's. All
- * ids change on the same day every 90 days. If the product has no lasting id of its own, they also
- * change at each restart, and the nodes of a cluster do not agree on them.
+ * ids change on the same day every 90 days. If the product has no id that survives a restart, they
+ * also change at each restart, and the nodes of a cluster do not agree on them.
  */
 final class SyntheticIds {
 

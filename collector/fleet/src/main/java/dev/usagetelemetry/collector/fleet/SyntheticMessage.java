@@ -50,7 +50,7 @@ final class SyntheticMessage {
     Map<String, Object> message = new LinkedHashMap<>();
     for (var field : installation.product().history().newest().fields()) {
       if (field.isListed()) {
-        // Add the tally or list even if it stays empty, as the agent does.
+        // Add the object of counts or versions by name even if it stays empty, as the agent does.
         message.putIfAbsent(field.path().get(0), new LinkedHashMap<>());
       }
       var value = value(field);

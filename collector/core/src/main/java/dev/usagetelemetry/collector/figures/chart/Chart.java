@@ -41,8 +41,8 @@ public record Chart(
   private static final String AT_MOST = "percent at most";
 
   /**
-   * The prefix of the id of a chart that shows a tally of uses. The chart of any other tally has
-   * the field's key as its id.
+   * The id prefix of the chart of a field that counts uses by token (a word from a fixed list).
+   * Other charts by token have the field's key as their id.
    */
   public static final String OF_USES = "uses-of:";
 
@@ -114,8 +114,9 @@ public record Chart(
   }
 
   /**
-   * Returns a copy whose percentages are rounded so that they add up to 100. The chart is returned
-   * unchanged if a node can be in several bars, or if a bar is hidden or has a range.
+   * Returns a copy of a bar chart whose percentages are rounded to add up to 100. Returns the chart
+   * unchanged if it is of another kind, if a node can be in several bars, or if a bar is hidden or
+   * has a range.
    */
   public Chart addingUp(Threshold threshold) {
     if (kind != Kind.BARS

@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable row of a table: its name, followed by figures and texts. It accepts no plain
- * numbers, so every number has passed the threshold for small groups.
+ * An immutable row of a table: its name, followed by figures and texts. It accepts counts only as
+ * {@link Figure}s, which have passed the threshold for small groups.
  */
 public final class Row {
 

@@ -21,7 +21,6 @@ public record Table(String name, String about, List<Column> columns) {
   public static final Column PERCENT_AT_MOST =
       new Column("percent_at_most", "DOUBLE", "if percent is the lower end of a range");
 
-  /** Returns the SQL statement that creates this table. */
   public String create() {
     var types = columns.stream().map(column -> column.name() + " " + column.type()).toList();
     return "CREATE TABLE %s (%s)".formatted(name, String.join(", ", types));

@@ -22,7 +22,6 @@ public final class Words {
         : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
   }
 
-  /** Formats a number of nodes with its noun, such as "1 node" or "1,200 nodes". */
   public static String nodes(Figure nodes) {
     return nodes + (nodes.isOne() ? " node" : " nodes");
   }

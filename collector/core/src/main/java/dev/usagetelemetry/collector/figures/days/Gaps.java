@@ -27,7 +27,6 @@ public record Gaps(List<LocalDate> days) {
     }
   }
 
-  /** Merges the unreadable days of several products. */
   public static Gaps union(Collection<Gaps> all) {
     return new Gaps(all.stream().flatMap(gaps -> gaps.days.stream()).distinct().toList());
   }
@@ -37,7 +36,7 @@ public record Gaps(List<LocalDate> days) {
     return days.stream().anyMatch(day -> !day.isBefore(first));
   }
 
-  /** Returns whether a count from the day {@code first} until today could read all messages. */
+  /** Returns {@code INCOMPLETE} if the day {@code first} or a later day cannot be read. */
   public Completeness completenessSince(LocalDate first) {
     return Completeness.COMPLETE.unless(anySince(first));
   }

@@ -29,7 +29,6 @@ public record PublicationPolicy(
     boolean withTests,
     boolean withServices) {
 
-  /** Creates a policy without advisories and without service labels. */
   public PublicationPolicy(
       Threshold threshold,
       @Nullable ReleasedVersions versions,
@@ -38,7 +37,6 @@ public record PublicationPolicy(
     this(threshold, versions, Advisories.NONE, crossed, withTests, false);
   }
 
-  /** Creates a policy with only a threshold and a list of versions. */
   public PublicationPolicy(Threshold threshold, @Nullable ReleasedVersions versions) {
     this(threshold, versions, List.of(), false);
   }
@@ -66,7 +64,6 @@ public record PublicationPolicy(
     return new PublicationPolicy(threshold, versions, known, crossed, withTests, withServices);
   }
 
-  /** Returns a copy that uses the catalog's list of versions and its advisories. */
   public PublicationPolicy with(Catalog known) {
     return new PublicationPolicy(
         threshold, known.versions(), known.advisories(), crossed, withTests, withServices);
@@ -77,9 +74,9 @@ public record PublicationPolicy(
   }
 
   /**
-   * Returns the name under which a version is shown. Anybody can post any text as a version, so
-   * with a list of versions, a public page shows only the listed version, else its release line,
-   * else "other". With {@code --min-group 1}, every version is shown.
+   * Returns the name under which a version is shown. Anybody can post any text as a version, so if
+   * versions are listed, an unlisted one is shown as its listed release line, or else as "other".
+   * Without a list, or with {@code --min-group 1}, every version is shown.
    */
   public String shownVersion(String product, String version) {
     var plain = ReleasedVersions.plain(version);
@@ -116,8 +113,8 @@ public record PublicationPolicy(
   }
 
   /**
-   * Returns whether a version may have its own line in charts over time. If the product's list has
-   * exact versions, only those may.
+   * Returns whether a version may have its own line in charts over time. That is false only for an
+   * unlisted version of a product whose list has nothing but exact versions.
    */
   public boolean isFollowed(String product, String version) {
     return versions == null

@@ -60,8 +60,8 @@ public final class ExposureMaker {
     }
 
     /**
-     * Returns the indexes of the stacks in which this part's version could be checked, or of those
-     * in which it could not.
+     * Returns the indexes of the stacks (combinations of versions) in which this software could be
+     * checked against advisories, or of those in which it could not.
      */
     BitSet stacks(boolean isChecked) {
       return stacks(
@@ -84,7 +84,10 @@ public final class ExposureMaker {
 
   private final Completeness completeness;
 
-  /** The indexes of the affected stacks, by the severity of their worst advisory. */
+  /**
+   * The indexes of the affected stacks (combinations of versions), by the severity of their worst
+   * advisory.
+   */
   private final NavigableMap<Severity, BitSet> bySeverity = new TreeMap<>();
 
   private final Partition states;
@@ -103,8 +106,8 @@ public final class ExposureMaker {
   }
 
   /**
-   * Checks all stacks against the advisories. Returns nothing if the collector was given no
-   * advisories.
+   * Checks each combination of versions against the advisories. Returns nothing if the collector
+   * was given no advisories.
    */
   public static Optional<ExposureMaker> of(Stacks stacks, Reporters reporters, Products products) {
     var advisories = reporters.policy().advisories();
@@ -182,8 +185,9 @@ public final class ExposureMaker {
   }
 
   /**
-   * Returns the names of the parts that were checked, or of those that were not, with the product
-   * first. Anybody can post any component name, so a public page lists only known names.
+   * Returns the names of the product and its components that were checked against advisories, or of
+   * those that were not. A public page omits names that too few installations have, and unknown
+   * names, since anybody can post any.
    */
   private List<String> names(boolean isChecked) {
     return parts.entrySet().stream()
@@ -213,16 +217,16 @@ public final class ExposureMaker {
   }
 
   /**
-   * Returns the short-lived installations outside the total that ran a vulnerable version which no
-   * active installation runs.
+   * Returns the short-lived installations that are not counted as active, and ran a vulnerable
+   * combination of versions that no active installation runs.
    */
   public Optional<Uncounted> onlyOutside(Stacks active) {
     return stacks.onlyOutside(active, stack -> isAffected(stack) == Ternary.YES);
   }
 
   /**
-   * Returns the headline with the share of vulnerable installations. There is none if nobody is
-   * known to be affected, because the reason may be that no version could be checked.
+   * Returns the headline with the share of vulnerable installations. There is none if that share is
+   * unknown, or if it is zero and {@code uncounted} is empty.
    */
   public Optional<Headline> headline(Optional<Uncounted> uncounted) {
     var words =

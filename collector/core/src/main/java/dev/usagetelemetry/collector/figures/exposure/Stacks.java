@@ -47,9 +47,9 @@ import org.jspecify.annotations.Nullable;
 public final class Stacks {
 
   /**
-   * Counts the nodes and installations of each stack. It groups the installations by their mix,
-   * which is a hash of the set of all their stacks, so that an installation with several stacks is
-   * not counted twice.
+   * Counts the nodes and installations of each stack (combination of versions). It groups the
+   * installations by their mix, a hash of all their stacks, so that an installation with several
+   * stacks is not counted twice.
    */
   private static final String SQL =
       """
@@ -73,9 +73,9 @@ public final class Stacks {
   public record Stack(@Nullable String version, List<RunningVersion> parts) {}
 
   /**
-   * Identifies the installations that run the same set of stacks.
+   * Identifies the installations that run the same set of combinations of versions.
    *
-   * @param shortLivedOn the day of short-lived installations; null for lasting ones
+   * @param shortLivedOn the day of short-lived installations; null for all others
    */
   private record Mix(String id, @Nullable LocalDate shortLivedOn) {}
 
@@ -91,15 +91,12 @@ public final class Stacks {
   private final Map<Mix, List<Member>> mixes = new LinkedHashMap<>();
 
   /**
-   * For each bar of the chart of versions, the indexes of its stacks, and the numbers of nodes and
-   * installations that it shows.
+   * For each bar of the chart of versions, the indexes of its combinations of versions, and the
+   * numbers of nodes and installations that it shows.
    */
   private final Map<BitSet, Map<CountingUnit, Figure>> bars = new HashMap<>();
 
-  /**
-   * Reads the stacks of the given nodes, which are either the active nodes or the short-lived nodes
-   * outside the total.
-   */
+  /** Reads the combinations of versions that the given nodes run. */
   public Stacks(Reporters reporters, Products products, Relation nodes) throws SQLException {
     this.product = reporters.product().id();
     this.threshold = reporters.threshold();
@@ -148,8 +145,8 @@ public final class Stacks {
   }
 
   /**
-   * Evaluates a question, such as "is it vulnerable?", for each stack, and counts the answers. An
-   * installation gets the worst answer of its stacks.
+   * Evaluates a question, such as "is it vulnerable?", for each combination of versions, and counts
+   * the nodes or installations by answer. An installation gets the worst answer of its nodes.
    */
   public Survey survey(CountingUnit among, Function<Stack, Ternary> question) {
     return partition(among, question).survey(completeness);
@@ -170,8 +167,8 @@ public final class Stacks {
   }
 
   /**
-   * Counts the members of several sets of stacks so that nobody is counted twice. An installation
-   * belongs to the first set from which it runs a stack.
+   * Counts the nodes or installations of several sets of stacks (combinations of versions). An
+   * installation counts only in the first set from which it runs a stack.
    *
    * @param groups disjoint sets of stack indexes, the worst first
    */
@@ -212,8 +209,9 @@ public final class Stacks {
   }
 
   /**
-   * Counts the short-lived installations that ran a risky stack which no active installation runs,
-   * on the day that had most of them. Call it on the stacks of the nodes outside the total.
+   * Counts the short-lived installations that ran a risky combination of versions which no active
+   * installation runs, on the day that had most of them. Call it on the stacks of the nodes that
+   * are not counted as active.
    */
   public Optional<Uncounted> onlyOutside(Stacks active, Predicate<Stack> hasRisk) {
     var known = Set.copyOf(active.all);
@@ -234,10 +232,10 @@ public final class Stacks {
   }
 
   /**
-   * Counts the nodes or installations that run any of the given stacks.
+   * Counts the nodes or installations that run any of the given combinations of versions.
    *
    * @param days selects installations by the day on which they were short-lived, which is null for
-   *     a lasting installation
+   * a long-lived one
    */
   private Headcount count(CountingUnit among, BitSet stacks, Predicate<@Nullable LocalDate> days) {
     var nodes = 0L;
@@ -252,7 +250,8 @@ public final class Stacks {
         inMix += member.size().nodes();
       }
       if (with > 0 && days.test(mix.getKey().shortLivedOn())) {
-        // Every stack of a mix has the same number of installations, so the first one is enough.
+        // All entries describe the same installations, one for each combination of versions that
+        // they run, so the first is enough.
         var size = mix.getValue().get(0).size();
         nodes += with;
         atLeast += size.atLeast();
@@ -260,7 +259,7 @@ public final class Stacks {
         shares += with == inMix ? size.atLeast() : 0;
       }
     }
-    // A group with any node counts as at least 1, even if that node is a worker, which counts as no
+    // A group with any node counts as at least 1, even if that node, such as a client, counts as no
     // installation.
     return among == CountingUnit.NODES
         ? new Headcount(nodes, atLeast, shares)

@@ -103,8 +103,8 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Returns the headline about support that includes components. There is none unless a component
-   * is out of support while the product around it is not.
+   * Returns the headline about support that includes components. There is one only if some node has
+   * a component that is out of support while its product is not known to be.
    */
   public Optional<Headline> withComponents() {
     if (stacks

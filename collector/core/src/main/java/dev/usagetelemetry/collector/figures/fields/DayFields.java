@@ -93,7 +93,7 @@ public final class DayFields {
 
   /**
    * Returns the schema's first 300 fields, the fields that all products share, and those named in
-   * {@code --cross}. A tally counts as one field.
+   * {@code --cross}. All counters of one tally (counts by name) are one field.
    */
   private List<SchemaField> fields() {
     var all = product.fields().stream().map(DayFields::key).distinct().toList();
@@ -119,9 +119,9 @@ public final class DayFields {
   }
 
   /**
-   * Returns the fields by which the nodes are divided. These include the first tokens of tallies,
-   * for programs that read the figures. Tokens come last, because if two charts reveal a small
-   * group together, the later one is rounded or left out.
+   * Returns the fields by which the nodes are divided. These include the first counters of tallies
+   * (counts by name), for programs that read the figures. Those come last, because if two charts
+   * reveal a small group together, the later one is rounded or left out.
    */
   private List<SchemaField> divided() {
     var first = product.fields().stream().limit(MAX_FIELDS).collect(Collectors.toSet());

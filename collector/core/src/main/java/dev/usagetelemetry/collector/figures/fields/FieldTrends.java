@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Makes line charts of the nodes on each stored day, by Java version and for each flag and token.
+ * Makes line charts of the nodes on each stored day, by Java version, flag and listed value.
  * Nothing checks these charts against other charts, or one day against the next, so their counts
  * are rounded.
  */

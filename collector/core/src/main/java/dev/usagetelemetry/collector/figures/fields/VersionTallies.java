@@ -57,7 +57,7 @@ public final class VersionTallies {
     }
   }
 
-  /** Returns one chart for each tally by version in which some version can be shown. */
+  /** Returns one chart for each field that counts by version, if some version can be shown. */
   public List<Chart> charts() {
     return charts;
   }

@@ -7,7 +7,7 @@ import java.util.Locale;
 public enum Counted {
   /** Most messages have an id that survives a restart, so each server counts once. */
   SERVERS,
-  /** Most messages have no lasting id, so a server that restarts may count several times. */
+  /** Most messages have no id that survives a restart, so a server may count several times. */
   STARTS;
 
   /** The warning that the page shows next to every sum over server starts. */

@@ -165,7 +165,6 @@ public final class InstallationCharts {
     return installations.haveLastingIds() && !isRange ? Known.TESTS : Known.RANGE;
   }
 
-  /** Returns the chart of the number of nodes that reported on each day. */
   public Chart nodes(Messages days, Map<LocalDate, Headcount> nodes) {
     var rows =
         Row.daily(

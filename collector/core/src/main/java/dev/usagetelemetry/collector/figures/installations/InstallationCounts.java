@@ -89,7 +89,10 @@ public final class InstallationCounts {
     return installations;
   }
 
-  /** Returns whether short-lived installations count as installations for this product. */
+  /**
+   * Returns {@code EVERYBODY} if this product's count includes short-lived installations, and
+   * otherwise {@code IN_USE}.
+   */
   public Population counted() {
     return counted;
   }

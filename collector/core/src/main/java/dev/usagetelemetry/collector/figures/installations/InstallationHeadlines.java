@@ -40,8 +40,8 @@ public final class InstallationHeadlines {
   }
 
   /**
-   * Returns the headline of the installations, and one of the short-lived installations if they are
-   * enough. Together they equal the total of every other figure.
+   * Returns the headline of the active installations. The short-lived ones get a second headline if
+   * they are counted separately and neither group is too small.
    */
   public List<Headline> headlines() {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());

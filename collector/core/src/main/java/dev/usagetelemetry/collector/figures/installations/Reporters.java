@@ -30,7 +30,7 @@ public record Reporters(
       throws SQLException {
     var active = new ActiveInstallations(messages);
     // Only the vendor knows whether short-lived nodes are tests or servers that are replaced daily.
-    // They also count if there is nobody else.
+    // They also count if there is nobody else, or only one stored day.
     var withShortLived =
         policy.withTests()
             || messages.span().days() == 1

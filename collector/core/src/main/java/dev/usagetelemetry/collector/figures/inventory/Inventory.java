@@ -89,10 +89,10 @@ public record Inventory(
    * @param product the id of the product or the component
    * @param inside for a component, the id of the product that contains it
    * @param java null if small groups are hidden
-   * @param insecure the insecure nodes. Null for a component, if small groups are hidden, or
-   *     instead of zero if some nodes do not report it
-   * @param securityUnknown the nodes that do not report whether they are insecure; null for a
-   *     component, or if small groups are hidden
+   * @param securityUnknown the nodes that do not report whether they are insecure. Null for a
+   * component, and null if small groups are hidden
+   * @param insecure the insecure nodes. Null in the same two cases, and instead of zero if the
+   * security of some nodes is unknown
    */
   public record Item(
       String product,

@@ -120,8 +120,8 @@ public final class FieldNotes {
   }
 
   /**
-   * Returns whether a figure of this field counts a node that has not reported a token as a
-   * non-user. It then matters whether the node's release knows that token.
+   * Returns whether this field's figures treat a node that omits a token (a word from the field's
+   * fixed list) as a non-user. It then matters whether the node's release knows that token.
    */
   private boolean dependsOnItsList(SchemaField field) {
     return field.isListed()

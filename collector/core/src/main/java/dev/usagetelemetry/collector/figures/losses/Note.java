@@ -19,13 +19,13 @@ public record Note(String product, String field, Cause cause, String words) {
     REFUSED_MESSAGES,
     DROPPED_VALUES,
     /**
-     * No schema names the release of some nodes, so it is not known whether they can report a
-     * token.
+     * No schema names the release of some nodes, so it is not known which of a field's listed
+     * values they can report.
      */
     UNKNOWN_RELEASE,
     /**
-     * A node may withhold a token, because its operator has opted in only to an earlier, shorter
-     * list of tokens.
+     * A node may withhold a value, because its operator has opted in only to an earlier, shorter
+     * list of the field's values.
      */
     EARLIER_OPT_IN,
     /**
@@ -33,7 +33,7 @@ public record Note(String product, String field, Cause cause, String words) {
      * known.
      */
     UNKNOWN_UNIT,
-    /** Some nodes run a release that cannot report the field, or one of its tokens. */
+    /** Some nodes run a release that cannot report the field, or one of its listed values. */
     RELEASES_DIFFER
   }
 

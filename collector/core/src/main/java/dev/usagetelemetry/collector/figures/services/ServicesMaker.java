@@ -97,8 +97,8 @@ public final class ServicesMaker {
 
   /**
    * Assesses a service by the versions that it still runs. A process reports every 24 hours, so a
-   * combination of versions is gone once the service has reported 24 hours after it, or on a later
-   * finished day.
+   * combination of versions is dropped if the service's latest report is 24 hours newer, or is from
+   * a later day that is over.
    */
   private Services.Service service(String name, List<Sighting> ofService) {
     var latest = Collections.max(ofService, Comparator.comparingLong(Sighting::from));

@@ -35,8 +35,8 @@ record Sighting(
   static final long DAY = 86_400;
 
   /**
-   * The largest number of sightings that are read for a product. Only labels that change with each
-   * pod produce more.
+   * The largest number of rows (a service with one combination of versions) that are read for a
+   * product. Only labels that change with each pod produce more.
    */
   private static final int MAX_SIGHTINGS = 20_000;
 
@@ -60,7 +60,9 @@ record Sighting(
       GROUP BY 2, 3, 4, 5, 6 ORDER BY 8 DESC, 2, 3, 4, 5, 6 LIMIT %8$s
       """;
 
-  /** Returns a product's sightings of the last week, the latest first. */
+  /**
+   * Returns a product's nodes of the last week, grouped by service and versions, the latest first.
+   */
   static List<Sighting> of(Product product, Messages days) throws SQLException {
     var messages = days.latestOfEachNode();
     var present = messages.columns();

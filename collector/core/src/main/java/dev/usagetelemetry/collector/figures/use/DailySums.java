@@ -53,7 +53,6 @@ final class DailySums {
    */
   private final Map<SchemaField, Map<LocalDate, Optional<RoundedSum>>> lines = new HashMap<>();
 
-  /** Reads the daily sums of the given fields. */
   DailySums(Reporters reporters, List<SchemaField> fields) throws SQLException {
     this.span = reporters.messages().span().last(DAYS);
     var counts = reporters.counts();

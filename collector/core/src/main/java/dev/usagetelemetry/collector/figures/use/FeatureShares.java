@@ -53,8 +53,8 @@ public final class FeatureShares {
   private final FeatureUsers users;
 
   /**
-   * The missing values on each day, by the feature's index. It has only features that have no user
-   * in some span.
+   * For each feature's index, whether and why values are missing on each day. It has only features
+   * that have no user in some span.
    */
   private final Map<Integer, Map<LocalDate, Gap>> gaps = new HashMap<>();
 
@@ -110,8 +110,9 @@ public final class FeatureShares {
   }
 
   /**
-   * Returns an SQL expression for a message's {@link Gap}. A dropped token is checked first,
-   * because a day's merged message can have a count and still lack the uses of an earlier message.
+   * Returns an SQL expression for the ordinal of a message's {@link Gap}. A counter that the
+   * collector dropped is checked first, because a day's merged message can have a count and still
+   * lack the uses of an earlier message.
    */
   private String gap(Feature feature) {
     var history = reporters.product().history();
@@ -168,8 +169,8 @@ public final class FeatureShares {
   }
 
   /**
-   * Returns the short-lived users outside the total of the last 7 days, but only if no active
-   * installation uses the feature.
+   * Returns the short-lived users of the last 7 days that are not counted as active, but only if no
+   * active installation uses the feature.
    */
   public Optional<Uncounted> uncounted(int feature) {
     return Uncounted.of(Headcount.of(users.uncounted(feature)), reporters.threshold())

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 
 /**
- * Describes a field that counts by token, for figures.json and the page.
+ * Describes a field that counts by token (a word from a fixed list), for figures.json and the page.
  *
  * @param field the field's key in a message
  * @param chart the id of the field's chart, which does not exist if too few nodes report the field

@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one bar chart for each field that counts by token, with the most used token first. */
+/**
+ * Makes one bar chart for each field that counts by token (a word from a fixed list), with the most
+ * used token first.
+ */
 public final class TallyCharts {
 
   /**

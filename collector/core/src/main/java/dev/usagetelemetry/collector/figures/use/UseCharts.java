@@ -173,8 +173,8 @@ public final class UseCharts {
   }
 
   /**
-   * Adds a chart of the uses per day for each feature whose users are shown. The tokens of one
-   * tally share a chart.
+   * Adds a chart of the uses per day for each feature whose users are shown. Counters within one
+   * field share a chart.
    */
   private void addUses(List<SchemaField> features, DailySums sums) {
     var shown = uses.stream().filter(use -> use.users() != null).map(Use::field).collect(toSet());

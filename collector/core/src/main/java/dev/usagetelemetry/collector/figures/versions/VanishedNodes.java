@@ -20,17 +20,16 @@ import java.util.TreeMap;
  * Finds releases after which unusually many nodes stop reporting. It uses a log-rank test, which
  * compares on each day the nodes that ran a version with the nodes that ran any other. So neither
  * an outage nor a wave of upgrades counts against a release. Each node is weighted by its share of
- * an installation, because the nodes of a cluster stay or leave together. Each period of ids is
- * read separately.
+ * an installation, because the nodes of a cluster stay or leave together.
  */
 public final class VanishedNodes {
 
   private static final int DAYS = 60;
 
   /**
-   * The number of days without a report after which a node counts as gone. A node must also have
-   * been known for that long, because new installations run new versions and are the most likely to
-   * be abandoned.
+   * The number of days without a report after which a node counts as gone. A new node must also
+   * have reported for that long, because new installations run new versions and are the most likely
+   * to be abandoned.
    */
   private static final int DAYS_UNTIL_GONE = 7;
 

@@ -29,11 +29,7 @@ public final class VersionCharts {
   private final LocalDate day;
   private final Threshold threshold;
 
-  /**
-   * Prepares the charts.
-   *
-   * @param day the last finished day
-   */
+  /** Prepares the charts, with {@code day} as the last finished day. */
   public VersionCharts(VersionCounts versions, LocalDate day, Threshold threshold) {
     this.threshold = threshold;
     this.versions = versions;
@@ -54,7 +50,6 @@ public final class VersionCharts {
     return dated.isEmpty() ? Optional.empty() : Optional.of(spread(dated));
   }
 
-  /** Returns the bar chart of the versions that the active installations run. */
   public Chart now() {
     return Chart.of(
         "version",
@@ -129,7 +124,6 @@ public final class VersionCharts {
     return count == null ? null : count.percentOf(nodes.total());
   }
 
-  /** Returns the stacked chart of each day's nodes by their version. */
   public Chart overTime() {
     var names = versions.names();
     var rows =

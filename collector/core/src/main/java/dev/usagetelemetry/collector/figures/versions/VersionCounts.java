@@ -186,7 +186,7 @@ public final class VersionCounts {
         .toList();
   }
 
-  /** Returns the releases from the list of versions, the newest first. */
+  /** Returns the product's releases in the files of {@code --versions}, the newest first. */
   List<Release> listed() {
     return policy.listed(product.id());
   }
@@ -195,7 +195,7 @@ public final class VersionCounts {
     return policy.isListed(product.id(), name);
   }
 
-  /** Returns what the list of versions says about the version that is shown under this name. */
+  /** Returns what the files of {@code --versions} say about a version, such as its dates. */
   Release release(String name) {
     return policy.release(product.id(), name);
   }

@@ -91,9 +91,10 @@ public final class VersionHeadlines {
   }
 
   /**
-   * Returns the latest three versions, or an empty list if they are not known. A list of exact
-   * versions names them. Without a list, the highest versions among a vendor's users come close,
-   * but one organization's own fleet may be years behind.
+   * Returns the latest three versions from the files of {@code --versions}. Without these, a public
+   * page uses the highest versions in use, but one organization's own fleet may be years behind.
+   * The result is empty in that case, if the files are outdated, or if fewer than four versions are
+   * known.
    */
   private List<String> latest() {
     var hasList = policy.versions() != null;
