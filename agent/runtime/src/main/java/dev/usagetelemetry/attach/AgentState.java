@@ -26,7 +26,6 @@ public enum AgentState {
     return token;
   }
 
-  /** Returns the state with this text; empty if there is none. */
   public static Optional<AgentState> of(String token) {
     return Arrays.stream(values()).filter(state -> state.token.equals(token)).findFirst();
   }

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 /**
  * Writes the agent's answer into the file that the command line has created for it.
  *
- * <p>Under a SecurityManager, the agent may write where the server's code may not, and all of that
- * code can call the dispatcher. So the agent writes only to a file that exists, is empty, is not a
- * link, and has a name like those from the command line. It appends, so that nothing is lost if
+ * <p>Under a SecurityManager, the agent may write where the server's code may not, and any code can
+ * make the agent write an answer. So the agent writes only to a file that exists, is empty, is not
+ * a link, and has a name like those from the command line. It appends, so that nothing is lost if
  * somebody replaces the file at that moment.
  */
 public final class AnswerFile {

@@ -29,7 +29,10 @@ import tools.jackson.core.json.JsonFactory;
  */
 public final class Answers {
 
-  /** The key in an answer that lists the settings which were set too late to have an effect. */
+  /**
+   * The JSON key that lists the settings which were ignored, such as those set after the JVM had
+   * started.
+   */
   public static final String IGNORED_SETTINGS = "ignoredSettings";
 
   private final AgentContext context;
@@ -87,8 +90,8 @@ public final class Answers {
     if (!unfollowed.isEmpty()) {
       answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
     }
-    // Listing the ignored settings also applies the restrictions that the server has set since the
-    // last message.
+    // As a side effect, this rereads the system properties, so that an opt-out which the server has
+    // set since the last message counts.
     writeIgnored(context.ignoredSettings(), answer);
     if (server == null) {
       if (DormantAnswer.countsAnyServer(context.settings())) {
@@ -172,8 +175,8 @@ public final class Answers {
   }
 
   /**
-   * Writes the other servers that were seen in this JVM, each with its rank and whether it has
-   * started.
+   * Writes the other known products that were seen in this JVM, each with its rank (product,
+   * framework, ...) and whether it is running.
    */
   private void others(Server chosen, JsonGenerator answer) throws IOException {
     var others = new TreeMap<String, String>();

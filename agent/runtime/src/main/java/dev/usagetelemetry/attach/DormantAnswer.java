@@ -14,9 +14,9 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Answers the command line for an agent that has seen no server. It reads the settings, so that the
- * command line recommends no setting that is already set and can name those that came too late, but
- * it starts nothing.
+ * Answers the command line for an agent that has seen no server, without starting the agent. It
+ * reads the settings, so that the command line recommends none that is already set, and can name
+ * those that were set after premain and are ignored.
  */
 public final class DormantAnswer implements BiFunction<String, Map<String, String>, String> {
 

@@ -52,7 +52,6 @@ public final class ClassCode extends ClassVisitor {
     return isLocal;
   }
 
-  /** Returns the fully qualified names of the class's annotations. */
   public Set<String> annotations() {
     return annotations;
   }
@@ -62,7 +61,8 @@ public final class ClassCode extends ClassVisitor {
   }
 
   /**
-   * Returns the method if this class declares it, and null if it is of another class or inherited.
+   * Returns the method that this class itself declares under that owner, name and descriptor;
+   * otherwise null.
    */
   @Nullable MethodCode find(MethodName wanted) {
     for (var method : methods) {

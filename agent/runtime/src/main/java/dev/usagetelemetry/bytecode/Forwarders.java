@@ -40,9 +40,9 @@ final class Forwarders {
   }
 
   /**
-   * Returns whether a forwarder represents a method that its class inherits, from a class that is
-   * not public or from a trait. Each call of that method on an object of this class goes through
-   * the forwarder.
+   * Returns whether a compiler-generated method only forwards to a method that its class inherits,
+   * from a class that is not public or from a trait. Each call of that method on an object of this
+   * class then goes through the forwarder.
    */
   boolean inherits(MethodCode forwarder, MethodName target) {
     var own = forwarder.name();

@@ -69,7 +69,6 @@ public final class MethodCode extends MethodVisitor {
     return !is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE);
   }
 
-  /** Returns the fully qualified names of the method's annotations. */
   public Set<String> annotations() {
     return annotations;
   }
@@ -113,8 +112,8 @@ public final class MethodCode extends MethodVisitor {
   }
 
   /**
-   * Returns the method's state machine, or null unless it is a Kotlin {@code suspend} function that
-   * is entered again after a suspension.
+   * Returns the state machine that Kotlin has generated for a {@code suspend} function; null if the
+   * method has none.
    */
   public @Nullable StateMachine stateMachine() {
     return mv instanceof StateMachine machine && machine.isFound() ? machine : null;

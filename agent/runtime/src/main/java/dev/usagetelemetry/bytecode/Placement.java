@@ -37,7 +37,6 @@ public sealed interface Placement {
    */
   record Site(MethodCode declared, MethodCode body) {
 
-    /** Returns whether the hook's call is woven into the method with this name and descriptor. */
     public boolean isIn(String method, String descriptor) {
       return body.name().name().equals(method) && body.name().descriptor().equals(descriptor);
     }

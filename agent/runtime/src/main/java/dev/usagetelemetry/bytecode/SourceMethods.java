@@ -27,10 +27,11 @@ public final class SourceMethods {
   }
 
   /**
-   * Returns where the weaver puts a hook. A hook that captures an object does no harm by firing
-   * twice, and a server's start may well go through a generated forwarder, such as Scala's {@code
-   * main}. So such a hook goes into each method that it names, unless that is a coroutine. A
-   * counting hook goes where it fires once for each call.
+   * Returns the methods that get a hook, or why the hook is refused. A hook that captures an object
+   * does no harm by firing twice, and a server may start through a generated forwarder such as
+   * Scala's {@code main}, so it goes into each method that it names. A counting hook, and any hook
+   * in a Kotlin coroutine, goes where it fires once for each call. A class file from before Java 5
+   * can have only counting hooks.
    */
   public Placement placementOf(Hook hook) {
     var named = namedBy(hook);
@@ -88,8 +89,8 @@ public final class SourceMethods {
   }
 
   /**
-   * Returns whether a counting hook would miss an overload of its method. Kotlin adds a hash to the
-   * name of a function that takes a value class.
+   * Returns whether a hook counts calls and would miss an overload of its method, because Kotlin
+   * adds a hash to the name of a function that takes a value class.
    */
   private boolean hasMangledOverload(Hook hook) {
     for (var method : code.methods()) {
@@ -120,7 +121,7 @@ public final class SourceMethods {
   }
 
   /**
-   * Returns the method of this class that the given method calls and that has the same name plus a
+   * Returns the method of this class that the given method calls under its own name plus the
    * suffix, or null.
    */
   private @Nullable MethodCode twin(MethodCode method, String suffix) {
@@ -175,8 +176,8 @@ public final class SourceMethods {
   private static boolean needsLostValue(Hook hook, Site site) {
     var losesThis = site.body().is(Opcodes.ACC_STATIC) && site.body().assignsFirstVariable();
     var condition = hook.condition();
-    // Losing "this" matters only to a counter: a captured object would merely be absent, but a
-    // count by it would be wrong.
+    // If "this" is lost, a hook that captures it merely gets nothing, but a hook that counts by it
+    // would count wrongly.
     return (hook.takesValue() && isLost(hook.valueToCapture(), losesThis && hook.counts()))
         || (condition != null && isLost(condition.tested(), losesThis));
   }

@@ -79,8 +79,9 @@ public final class Absence {
   }
 
   /**
-   * Returns why a source has no value. Of several alternatives it explains the last, which is meant
-   * for the oldest versions.
+   * Returns why a field's source has no value. Of several alternative expressions it explains the
+   * first whose object was garbage collected, or else the last. Of several conditions it explains
+   * the first.
    */
   public String why(Source source) {
     if (source instanceof Alternatives) {

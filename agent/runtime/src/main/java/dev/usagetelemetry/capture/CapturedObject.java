@@ -4,9 +4,9 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object that a hook has captured, held weakly. Plain values are held strongly, since nobody
- * else may hold a number that was an argument. It records when the object was captured, last seen,
- * and first found gone. The garbage collector took it between the last two times.
+ * One object that a hook has captured, held weakly. Numbers, booleans, characters and short strings
+ * are held strongly, since nobody else may hold a boxed argument. It records when the object was
+ * captured, last seen, and first found to be garbage collected.
  */
 final class CapturedObject {
 

@@ -10,24 +10,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that the hooks of one profile have captured in this JVM, each in a named slot. It
- * holds all but plain values weakly; {@link Retention} decides which of them are kept alive. It
- * distinguishes an object that was garbage collected from one that was never captured: only the
- * latter says something about the server.
+ * The objects that the hooks of one profile have captured in this JVM, each under a name (its
+ * slot). It holds them weakly, apart from single small values such as numbers; {@link Retention}
+ * decides which are kept alive. It distinguishes an object that was garbage collected from one that
+ * was never captured: only the latter says something about the server.
  *
  * <p>The server's threads fill it, in a few instructions; the agent's threads read it.
  */
 public final class CapturedObjects {
 
   /**
-   * The object of each slot that keeps a single object. For a slot that keeps a set of started
-   * servers, the server that started last.
+   * The captured object for each name that keeps a single object. For a name that keeps a set of
+   * started servers, the server that started last.
    */
   private final Map<String, CapturedObject> singles;
 
   private final Map<String, WeakIdentitySet> sets;
 
-  /** Why a hook could not read the value that it captures or tests, by the name of its slot. */
+  /** Why a hook could not read the value that it captures or tests, by the name of its capture. */
   private final Map<String, String> unknown;
 
   /**
@@ -43,7 +43,8 @@ public final class CapturedObjects {
   private volatile @Nullable WeakReference<Class<?>> started;
 
   /**
-   * The slot that holds the first server that started; null before that start and after its stop.
+   * The name of the capture that holds the running server, if the profile keeps the first that
+   * starts; null before its start and after its stop.
    */
   private @Nullable String runningSlot;
 
@@ -107,20 +108,24 @@ public final class CapturedObjects {
   }
 
   /**
-   * Marks a slot as unknown because its hook has missed a value, so that neither its content nor
-   * its being empty can be trusted.
+   * Marks a capture or a counter as unknown because its hook could not read a value, so that
+   * neither its content nor its being empty can be trusted.
    */
   public void recordUnknown(String slot, String why) {
     unknown.put(slot, why);
   }
 
-  /** Returns why a capture or a counter is unknown; null unless its hook has missed a value. */
+  /**
+   * Returns why a capture or a counter is unknown because its hook could not read a value; null if
+   * there was no such failure.
+   */
   public @Nullable String whyUnknown(String slot) {
     return unknown.get(slot);
   }
 
   /**
-   * Returns the objects of a slot with {@code "keep": "all"} that have not been garbage collected.
+   * Returns the objects that were captured under this name with {@code "keep": "all"} and have not
+   * been garbage collected.
    */
   public List<Object> all(String slot) {
     var set = sets.get(slot);
@@ -146,11 +151,11 @@ public final class CapturedObjects {
   }
 
   /**
-   * Records a stop, and returns whether a server still runs: either a queued server has stopped, or
-   * a queued server takes over.
+   * Records that a server stops, and returns whether one still runs: the stopping server is not the
+   * one that is reported, or a server that started later takes over.
    *
-   * @param stopping the object that the hook has captured. If it is of another class than the
-   *     servers, it does not show which server stops, so all count as stopped
+   * @param stopping the object that the hook has captured. If it is null or of another class than
+   * the servers, it does not show which server stops, so all count as stopped
    */
   public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
     var slot = runningSlot;
@@ -187,7 +192,10 @@ public final class CapturedObjects {
     return slot.equals(runningSlot) && waits(server);
   }
 
-  /** Returns the object in a slot, a {@link ManyValues} for a set, or null if there is none. */
+  /**
+   * Returns the object captured under this name, a {@link ManyValues} if the name keeps a set, or
+   * null if there is none.
+   */
   @Nullable Object get(String slot) {
     var set = sets.get(slot);
     if (set == null) {
@@ -198,25 +206,24 @@ public final class CapturedObjects {
   }
 
   /**
-   * Returns whether a slot has lost its content: it had too many objects to keep, or its object was
-   * garbage collected. The latter does not apply to slots that keep all living objects, since that
-   * is how objects leave them. The exception is a slot for servers that have started: if all are
-   * collected without a stop, the server still runs but cannot be read. For example, a program may
-   * drop its {@code Undertow} at once, and still serve with it.
+   * Returns whether a capture has lost its content: it had too many objects to keep, or its object
+   * was garbage collected. A set of objects is not lost by becoming empty, unless it is a set of
+   * started servers and none has reported a stop: a program may drop its {@code Undertow} at once,
+   * and still serve with it.
    */
   boolean isGone(String slot) {
     return isFull(slot) || findGoneObject(slot) != null;
   }
 
-  /** Returns whether a slot had too many objects to keep. How many there are is then unknown. */
+  /** Returns whether a capture had too many objects to keep. How many there are is then unknown. */
   public boolean isFull(String slot) {
     var set = sets.get(slot);
     return set != null && set.isFull();
   }
 
   /**
-   * Returns the record of a slot's object if that object has been garbage collected, and otherwise
-   * null.
+   * If the object captured under this name has been garbage collected, returns its holder, which
+   * knows when; otherwise null.
    */
   @Nullable CapturedObject findGoneObject(String slot) {
     var set = sets.get(slot);
@@ -227,7 +234,10 @@ public final class CapturedObjects {
     return kept == null || kept.object() != null ? null : kept;
   }
 
-  /** Returns whether a slot holds this very object: alone, in a set, or as a queued server. */
+  /**
+   * Returns whether this very object was captured under this name: alone, in a set, or as a server
+   * that waits to take over from the running one.
+   */
   public boolean holds(String slot, @Nullable Object object) {
     if (object == null) {
       return false;
@@ -251,7 +261,10 @@ public final class CapturedObjects {
     return woven == null ? null : woven.getClassLoader();
   }
 
-  /** Returns the object of a slot that keeps a single object, or null if there is none. */
+  /**
+   * Returns the single object captured under this name; null if there is none or it was garbage
+   * collected.
+   */
   @Nullable Object single(String slot) {
     var kept = singles.get(slot);
     return kept == null ? null : kept.object();

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Caches the counter for each class, for a hook that counts by class, without keeping any class
- * alive. A proxy counts as the class that it extends; any other subclass counts under its own name
- * or as unlisted.
+ * alive. A class that the profile does not list counts as its superclass if it is a generated
+ * proxy, and otherwise as unlisted.
  */
 final class ClassAdders extends ClassValue<LongAdder> {
 

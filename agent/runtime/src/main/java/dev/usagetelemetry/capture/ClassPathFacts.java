@@ -112,7 +112,8 @@ final class ClassPathFacts {
   }
 
   /**
-   * Returns a main attribute in the manifest of the jar or the application that a class came from.
+   * Returns a main attribute in the manifest of the jar or the application that a class came from;
+   * null if there is none, or if it is this agent's jar.
    */
   static @Nullable String manifest(Class<?> of, String key) {
     var source = of.getProtectionDomain().getCodeSource();

@@ -15,8 +15,9 @@ final class Comparing {
   private Comparing() {}
 
   /**
-   * Returns whether two values are equal: numbers by value, whatever their types; strings and URLs
-   * by {@link #text}; all else with {@code equals}.
+   * Returns whether two values are equal. Numbers, durations and instants are compared by numeric
+   * value, whatever their types. If either value is a string or has a URL, their texts are
+   * compared. All else uses {@code equals}.
    */
   static boolean equal(Object one, Object other) {
     var a = Numbers.of(one);
@@ -31,8 +32,8 @@ final class Comparing {
   }
 
   /**
-   * Returns whether a value is or contains a URL. Such values must not be compared with {@code
-   * equals}, for which the JDK looks up their hosts in the DNS.
+   * Returns whether a value is a URL, or a container with a URL directly in it. Such values must
+   * not be compared with {@code equals}, for which the JDK looks up their hosts in the DNS.
    */
   static boolean hasUrl(@Nullable Object value) {
     if (value instanceof URL) {
@@ -82,7 +83,8 @@ final class Comparing {
   }
 
   /**
-   * Compares two numbers, with a negative result if the first is less. Fails for any other values.
+   * Compares two numbers, with a negative result if the first is less. A duration or an instant
+   * counts as its seconds; any other value fails.
    */
   static int order(Object one, Object other) {
     var a = Numbers.of(one);

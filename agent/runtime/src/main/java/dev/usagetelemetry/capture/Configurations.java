@@ -12,12 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches the configuration of Spring, Micronaut and MicroProfile applications for certain
- * property names, such as opt-outs. It goes through the names that each source has, and does not
- * leave the search to the framework: each framework has its own ideas of which spellings are the
- * same, of what an empty value means, and of which source wins.
+ * property names, such as opt-outs. It goes through each property source itself, since the
+ * frameworks differ in spellings, empty values and precedence.
  *
- * <p>This is Java and not a part of three profiles, since it runs while a server starts, and
- * parsing and evaluating expressions would load twice as many classes
+ * <p>Doing this with profile expressions would load twice as many classes while a server starts
  * (contributing/decisions/0026).
  */
 public final class Configurations {
@@ -101,8 +99,8 @@ public final class Configurations {
         }
       }
     }
-    // Add the usual names last, so that the disclosure has the spelling that the operator has
-    // typed.
+    // Add the standard spellings last, so that the log quotes a property as the operator has typed
+    // it.
     for (var name : usualNames) {
       addIfSought(name, names);
     }
@@ -200,8 +198,8 @@ public final class Configurations {
   }
 
   /**
-   * Resolves the placeholders in a value through the framework. MicroProfile can do that only for
-   * the value that wins.
+   * Resolves the {@code ${...}} placeholders in a value through the framework. MicroProfile cannot
+   * do that for a single source, so there it returns the property's effective value.
    */
   private @Nullable Object resolved(
       String text, @Nullable Object effective, Object configuration, Api api) {

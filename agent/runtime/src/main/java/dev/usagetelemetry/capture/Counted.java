@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How often each text was counted.
+ * The counts of a counter or a tally.
  *
- * @param byText only the texts that occur
- * @param others the count for everything whose text is unknown or not listed
+ * @param byText the count for each text that occurs
+ * @param others the count that belongs to none of these texts
  */
 public record Counted(Map<String, Long> byText, long others) {
 

@@ -34,7 +34,11 @@ public final class Counters {
     return requireNonNull(peaks.get(hook.slot()));
   }
 
-  /** Returns what a counting hook's capture has counted since the previous message. */
+  /**
+   * Returns what a hook has counted, or the peak that it has seen, since the previous message.
+   *
+   * @param endsPeriod whether counting begins anew after this reading
+   */
   Counted read(Hook hook, boolean endsPeriod) {
     return hook.countsUses()
         ? usesOf(hook).read(endsPeriod)

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CountingHook implements BiConsumer<@Nullable Object, @Nullable Object> {
 
-  /** The adder for the usual case, in which every call counts the same; otherwise null. */
+  /**
+   * The adder for the fast path on which each call just adds one, with no condition and no value;
+   * otherwise null.
+   */
   private final @Nullable LongAdder plain;
 
   /**
@@ -45,8 +48,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   private final @Nullable FieldPath toTested;
 
   /**
-   * Caches {@link #isDue}, which never turns false again. Not volatile, since a stale false only
-   * repeats the test.
+   * Caches that the capture after which this hook starts counting has happened. Not volatile, since
+   * a stale false only repeats the test.
    */
   private boolean hasBegun;
 
@@ -59,7 +62,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /**
    * Creates the counter for one hook.
    *
-   * @param isDue tests whether the capture that the hook has to come after has fired
+   * @param isDue tests whether the hook may count yet: a profile can make it wait until another
+   * hook has fired
    * @param opener opens the package of a class to this code
    */
   public CountingHook(
@@ -175,8 +179,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   }
 
   /**
-   * Returns the amount that a call adds. Accepts only the JDK's own integer types, since converting
-   * any other number would run the server's code.
+   * Returns the amount that a call adds. Fails unless it is a Long, Integer or Short that is not
+   * negative: converting another kind of number could run the server's code.
    */
   private static long amount(@Nullable Object value) {
     if (value instanceof Long || value instanceof Integer || value instanceof Short) {

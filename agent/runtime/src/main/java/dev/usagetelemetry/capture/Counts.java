@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of a profile's counters for one report. All are read at the same moment. */
+/** A snapshot of a profile's counters for one report. All are read in one go. */
 public final class Counts {
 
   static final Counts NONE = new Counts(Map.of(), null, name -> false);
@@ -70,8 +70,8 @@ public final class Counts {
   }
 
   /**
-   * Returns the counts of a counter; null if it is no counter, or if this version of the server
-   * lacks its methods.
+   * Returns the counts of the counter with this name; null if the profile has no such counter, or
+   * if this version of the server lacks the counted methods.
    */
   @Nullable Counted of(String name) {
     return has(name) && isPresent(name) ? byName.get(name) : null;

@@ -32,7 +32,8 @@ final class CustomLoaders {
    * Notes the loader of a class. Called for each class that the JVM loads, so the usual case takes
    * no lock.
    *
-   * @return whether it is the first or the second custom loader
+   * @return whether this call has found the first or the second loader that is neither the JDK's
+   * nor the agent's
    */
   boolean add(@Nullable ClassLoader loader) {
     return loader != null && !areSeveral && isCustom(loader) && !isFirst(loader) && addNew(loader);
@@ -48,8 +49,8 @@ final class CustomLoaders {
   }
 
   /**
-   * Returns whether no custom class loader exists, apart from the loader that has defined the given
-   * class.
+   * Returns whether this JVM has had no class loader besides the JDK's, the agent's and that of the
+   * given class.
    */
   boolean hasNoneBesidesLoaderOf(Class<?> type) {
     if (!hasSeenEarlierClasses && !areSeveral) {

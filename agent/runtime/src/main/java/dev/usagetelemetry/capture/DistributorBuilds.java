@@ -6,8 +6,8 @@ import dev.usagetelemetry.version.PlacedVersion;
 import java.util.regex.Pattern;
 
 /**
- * Appends {@code +build} to the version of a server that a distributor has built, and may have
- * patched without changing its number. No advisory matches such a version
+ * Appends {@code +build} to the version of a development build, or of a server that a distributor
+ * has built and may have patched without changing its number. No advisory matches such a version
  * (contributing/decisions/0032).
  */
 final class DistributorBuilds {
@@ -28,8 +28,9 @@ final class DistributorBuilds {
   private DistributorBuilds() {}
 
   /**
-   * Returns the version with {@code +build} appended if its text or its jar's location shows a
-   * distributor's build, and otherwise the text unchanged.
+   * Returns the version in the text with {@code +build} appended if a suffix or the jar's location
+   * shows a distributor's or a development build. Returns the text unchanged if neither does, or if
+   * it has no version that could be taken for a release.
    *
    * @param jar the URL that the server's classes came from; empty if it is not known
    */

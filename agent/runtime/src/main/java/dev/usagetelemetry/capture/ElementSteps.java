@@ -15,7 +15,6 @@ final class ElementSteps {
     this.elements = elements;
   }
 
-  /** One step of an expression's path, such as reading a field or calling a method. */
   interface Step {
     @Nullable Object take(Object from);
   }
@@ -71,9 +70,9 @@ final class ElementSteps {
   }
 
   /**
-   * Wraps the results of a step that was applied to several values. If no value had a result, this
-   * version of the server lacks that member, and null (absent) is returned, since a count or a sum
-   * would invent a zero.
+   * Wraps the results of a step that was applied to several values. Returns null if there were
+   * values but none had a result: this version of the server then lacks that member, and an empty
+   * list would be counted as a false zero.
    */
   private static @Nullable ManyValues many(List<Object> before, List<Object> after) {
     return after.isEmpty() && !before.isEmpty() ? null : new ManyValues(after);

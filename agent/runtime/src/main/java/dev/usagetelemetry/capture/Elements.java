@@ -36,7 +36,10 @@ final class Elements {
     this.members = members;
   }
 
-  /** Returns the elements, or null if the value is not a container. */
+  /**
+   * Returns the non-null elements of a container (of a map, its values); null if the value is not a
+   * container.
+   */
   @Nullable List<Object> of(Object value) {
     if (value instanceof ManyValues many) {
       return many.items();
@@ -91,8 +94,8 @@ final class Elements {
   }
 
   /**
-   * Returns the {@code size()} of a server's own container class that implements no JDK interface,
-   * or null. Texts and numbers are not containers.
+   * Returns the public {@code size()} of an object of a server's own class that is no standard
+   * collection; null if it has none, or is a JDK object, a text or a number.
    */
   private @Nullable Long ownSize(Object value) {
     return PureCalls.isJdk(value.getClass())
@@ -103,9 +106,9 @@ final class Elements {
   }
 
   /**
-   * Returns whether a value can be iterated but must not count as a container: arrays of characters
-   * or bytes, which are a text; a path; and JDK types that open files, wait for input or load
-   * classes while they iterate.
+   * Returns whether a value can be iterated but must not count as a container: an array of
+   * characters or bytes, which is a text; a Scanner; or a JDK iterable that is no collection, such
+   * as a path, since iterating may open files, wait for input or load classes.
    */
   private static boolean isNotContainer(Object value) {
     if (value instanceof char[] || value instanceof byte[]) {
@@ -131,7 +134,10 @@ final class Elements {
     }
   }
 
-  /** Aborts a reading that has too many elements, or that has timed out. */
+  /**
+   * Throws if the size is above the limit of a million elements, or if the current reading has
+   * timed out.
+   */
   static void checkLimits(int size) {
     ReadingFailed.throwIfCancelled();
     if (size > MAX_ELEMENTS) {

@@ -167,8 +167,9 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Calls a method that a profile names. A map's {@code get} goes through {@link KeyedValue}
-   * instead, since the {@code get} of a cache may reorder it while its owner iterates.
+   * Calls a method that a profile names. A map's {@code get} and {@code getOrDefault} go through
+   * {@link KeyedValue} instead, since a cache may reorder itself on {@code get} while its owner
+   * iterates.
    */
   private @Nullable Object read(Object target, String method, @Nullable Object[] arguments) {
     var key = arguments.length == 0 ? null : arguments[0];
@@ -226,8 +227,9 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   public @Nullable Object each(Expr.Each expr, @Nullable Object it) {
     var of = value(expr.of(), it);
     var inside = of == null ? null : several.elements(of);
-    // A capture with "keep": "all" already yields several values, so [*] leaves them as they are.
-    // If these values are containers themselves, released profiles rely on [*] to go into them.
+    // A name may already stand for several values, as with "keep": "all". [*] then goes into them
+    // if they are containers, which released profiles rely on, and otherwise leaves them as they
+    // are.
     return inside == null && of instanceof ManyValues && expr.of() instanceof Expr.Name
         ? of
         : inside;
@@ -301,8 +303,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Evaluates {@code exists}. If a captured object was garbage collected, the result is unknown
-   * (null): the value has existed, and may still exist.
+   * Evaluates {@code exists}: whether an expression has a value. If it has none because a captured
+   * object was garbage collected, the result is null (unknown).
    */
   private @Nullable Boolean exists(Expr expr, @Nullable Object it) {
     if (value(expr, it) != null) {
@@ -329,7 +331,6 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     };
   }
 
-  /** Computes the result of a binary operator from its two operands. */
   private interface Computation {
     @Nullable Object of(Object left, Object right);
   }

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a path of fields like {@link HookedFields}, for a counting hook on the server's hot path.
- * It looks a field up once for each class, and keeps no class of the server alive.
+ * Reads a path of fields, such as {@code options.workers}, for a counting hook on the server's hot
+ * path. It looks a field up once for each class, and keeps no class of the server alive.
  */
 final class FieldPath {
 

@@ -15,8 +15,8 @@ public final class HookedFields {
   private HookedFields() {}
 
   /**
-   * Reads a path of fields for a hook. If a field cannot be read, marks the hook's slot as unknown
-   * and returns null.
+   * Reads a path of fields for a hook. If that fails, marks the capture named {@code slot} as
+   * unknown and returns null.
    */
   public static @Nullable Object readFor(
       String slot,

@@ -17,8 +17,8 @@ final class KeyedValue {
       return lookedUp(map, key);
     }
     var found = isOrdered(map) ? lookedUp(map, key) : null;
-    // If the search found nothing, still call get(): a map behind a wrapper may compare keys in its
-    // own way, such as ignoring case.
+    // If there is no result yet, call get(), except on a LinkedHashMap, which it may reorder. Even
+    // after a scan: a wrapped map may compare keys in its own way, such as ignoring case.
     return found != null || map instanceof LinkedHashMap ? found : map.get(key);
   }
 
@@ -33,9 +33,9 @@ final class KeyedValue {
   }
 
   /**
-   * Returns whether the map's keys are enum constants or numbers, which {@code get} may not match
-   * with the profile's key. Checks only JDK maps, since another map may have to fetch its keys from
-   * elsewhere.
+   * Returns whether the map's first key is an enum constant, or a number other than the given key,
+   * so that {@code get} may miss a match. Checks only JDK maps, since another map may have to fetch
+   * its keys from elsewhere.
    */
   private static boolean hasOtherKeys(Map<?, ?> map, Object key) {
     if (PureCalls.isJdk(map.getClass())) {

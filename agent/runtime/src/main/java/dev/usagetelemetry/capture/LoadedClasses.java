@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds classes that the server has loaded, but never loads one: in the JVM of a tool, this would
- * initialize the static state of a database's configuration class.
+ * Finds classes that the server has loaded, but never loads one, since that could run static
+ * initializers of the server.
  *
  * <p>Created for each report. Searches the JVM's list of classes once for each name.
  */

@@ -39,7 +39,10 @@ final class Members {
     this.opener = opener;
   }
 
-  /** Logs a text with a logger of the server. This is the only void method that the agent calls. */
+  /**
+   * Calls {@code info(text)} on a logger of the server; false if it has no such method. Unlike a
+   * profile's calls, this one may have side effects.
+   */
   boolean logInfo(Object logger, String text) {
     var method = method(logger.getClass(), logger, "info", text);
     if (method == null) {
@@ -54,9 +57,9 @@ final class Members {
   }
 
   /**
-   * Falls back to {@code getSource()} for the field {@code source} of an event. It is the only
-   * field of a JDK class that can be read, since a hook in a listener needs it to learn whose event
-   * it is.
+   * Returns the value that was read from a field, or {@code getSource()} if that is null and the
+   * field is an event's {@code source}. Fields of JDK classes cannot be read otherwise, but a hook
+   * in a listener needs this one to learn whose event it is.
    */
   static @Nullable Object orSource(@Nullable Object value, Object target, String name) {
     return value == null && target instanceof EventObject event && name.equals("source")
@@ -128,10 +131,11 @@ final class Members {
   }
 
   /**
-   * Finds a field of a class or of its superclasses; null if there is none.
+   * Finds an accessible field of a class or its supertypes, other than the JDK's; null if there is
+   * none.
    *
-   * @throws ReadingFailed if the class is a proxy, whose fields do not hold the real values ({@link
-   *     Proxies})
+   * @throws ReadingFailed if the class is a proxy and does not itself declare the instance field,
+   * since the real value is then in the proxy's target
    */
   @Nullable Field find(Class<?> start, boolean isStatic, String name) {
     for (var type : Types.of(start)) {
@@ -172,7 +176,8 @@ final class Members {
   private @Nullable Object read(
       Class<?> start, @Nullable Object target, String name, @Nullable Object... arguments) {
     if (target == null || start == String.class) {
-      // Calls on a string are not cached, since whether it may be split depends on the separator.
+      // Calls of static methods and calls on a string are not cached. For a string, whether split
+      // is allowed depends on the separator.
       var method = method(start, target, name, arguments);
       return method == null ? null : invoke(pure(method, start, arguments), target, arguments);
     }
@@ -187,7 +192,6 @@ final class Members {
     return reader.isEmpty() ? null : invoke(reader.get(), target, arguments);
   }
 
-  /** Returns the cache key of a call: the method's name and the classes of the arguments. */
   private static String shape(String name, @Nullable Object[] arguments) {
     if (arguments.length == 0) {
       return name;

@@ -45,10 +45,6 @@ final class MethodArguments {
     return converted;
   }
 
-  /**
-   * Returns the wrapper class of a primitive type, such as {@code Integer} for {@code int}, and any
-   * other type as it is.
-   */
   private static Class<?> boxed(Class<?> type) {
     return MethodType.methodType(type).wrap().returnType();
   }

@@ -23,8 +23,9 @@ final class ModuleVersions {
   private ModuleVersions() {}
 
   /**
-   * Returns the text of a version. If the value holds the versions of several modules, the main
-   * module first, returns the oldest.
+   * Returns a value as a version text. If the value holds the versions of several modules of a
+   * library, the main module first, returns the oldest, or {@code 0.0.0} if they cannot be
+   * compared.
    */
   static String text(Object value) {
     return value instanceof ManyValues modules && !modules.items().isEmpty()
@@ -33,8 +34,9 @@ final class ModuleVersions {
   }
 
   /**
-   * Returns the oldest of several versions, or the placeholder for an unknown version if they
-   * cannot be ordered or differ in their major number.
+   * Returns the oldest of a library's module versions, or {@code 0.0.0} (unknown) if they cannot be
+   * ordered or differ in their major number. 2.13.4 does not replace its patch 2.13.4.2 as the
+   * oldest.
    */
   private static String oldest(List<String> versions) {
     if (versions.size() == 1) {

@@ -54,8 +54,8 @@ final class Numbers {
   }
 
   /**
-   * Adds or subtracts two whole numbers. Returns null if either is not a number, and fails on an
-   * overflow.
+   * Adds or subtracts two whole numbers; a duration or an instant counts as its seconds. Returns
+   * null for any other type, and fails on a fraction or an overflow.
    */
   static @Nullable Long sum(Object left, Object right, boolean minus) {
     var a = of(left);

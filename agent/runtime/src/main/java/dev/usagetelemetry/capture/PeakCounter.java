@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 final class PeakCounter {
 
   /**
-   * A slot's two lowest bits say whether it has a free permit, a held permit or none. The bits
-   * above count its changes.
+   * The state of a slot that has a free permit (one unit of the peak that is not in use now). The
+   * state is in a slot's two lowest bits; the bits above count its changes.
    */
   private static final int FREE = 1;
 
@@ -37,12 +37,15 @@ final class PeakCounter {
   private final Spare held = new Spare();
   private final AtomicLong created = new AtomicLong();
 
-  /** How many permits were removed because they were free when a counting period ended. */
+  /**
+   * How many permits (units of the peak) were removed because they were not in use when a counting
+   * period ended.
+   */
   private long retired;
 
   /**
-   * Counts the free or the held permits that are in no slot, as the difference of two numbers that
-   * only grow.
+   * Counts the free or the held permits (units of the peak) that are in no thread's slot, as the
+   * difference of two numbers that only grow.
    */
   private static final class Spare {
     private final AtomicLong added = new AtomicLong();
@@ -76,8 +79,8 @@ final class PeakCounter {
   synchronized long read(boolean endsPeriod) {
     var permits = created.get();
     var peak = permits - retired;
-    // Retire the free permits. Stop once another thread has created a permit: none was free then,
-    // so the next period has begun.
+    // Lower the peak to the current level by removing the free permits. Stop once another thread
+    // has created a permit: none was free then, so the next period has begun.
     while (endsPeriod && created.get() == permits && take(FREE, free)) {
       retired++;
     }
@@ -100,9 +103,9 @@ final class PeakCounter {
   }
 
   /**
-   * Takes a permit in this state from any slot or from the spares, and returns false if there is
-   * none. One scan could miss a permit that moves meanwhile. But if two scans find none and no
-   * change between them, there was a moment without a permit.
+   * Takes a permit (one unit of the peak) in this state from the spares or any thread's slot, and
+   * returns false if there is none. One scan could miss a permit that moves meanwhile, but if two
+   * scans find none and no change between them, there was a moment without one.
    */
   private boolean take(int state, Spare spare) {
     for (long before = -1; ; ) {

@@ -7,12 +7,11 @@ import java.util.List;
 
 /**
  * Refuses to read a proxy as if it were its target object. Spring, Quarkus, Hibernate and others
- * generate a subclass whose methods forward to the target. The fields that it inherits are empty or
- * have their initial values, and a method that it does not override reads those fields.
+ * generate a subclass whose methods forward to the target, and whose inherited fields do not have
+ * the target's values.
  *
- * <p>No class says whether it forwards, so every generated subclass counts as a proxy, unless its
- * library marks it as the real object. The agent does not look for the target: getting it may
- * create a bean or query a database.
+ * <p>Every generated subclass counts as a proxy, unless its library marks it as the real object.
+ * The agent does not look for the target: getting it may create a bean or query a database.
  */
 final class Proxies {
 
@@ -109,7 +108,8 @@ final class Proxies {
   }
 
   /**
-   * Returns whether a library has generated a class, as far as that shows without reading a file.
+   * Returns whether a class looks like a generated subclass of a non-JDK class: it is synthetic, or
+   * named after its superclass. Reads no file.
    */
   static boolean looksGenerated(Class<?> type) {
     var parent = type.getSuperclass();
@@ -147,8 +147,9 @@ final class Proxies {
   }
 
   /**
-   * Returns whether a class's loader has a class file for it. Some loaders expose no class files at
-   * all, so a missing file proves generation only if the superclass has one.
+   * Returns whether a class's loader has a class file for it; always false for a JDK class. Some
+   * loaders expose no class files at all, so a missing file shows that a class was generated only
+   * if its superclass has one.
    */
   private static boolean hasClassFile(Class<?> type) {
     return !PureCalls.isJdk(type)

@@ -37,9 +37,9 @@ final class PureCalls {
    * Refuses a method that may have side effects.
    *
    * @param receiver the class of the target object, or the class with the static method
-   * @throws ReadingFailed if the method returns nothing or a resource that it has just opened, if
-   *     JDK types declare it and it is allowed for none of them, if its name is that of an action,
-   *     or if an argument has a URL
+   * @throws ReadingFailed if the method returns nothing or a resource, if it is a JDK method that
+   * is static or not on the allow-list, if its name is that of an action and it is no field's
+   * accessor, or if an argument has a URL
    */
   static void require(Method method, Class<?> receiver, Object[] arguments) {
     if (!isReader(method, receiver)) {
@@ -79,7 +79,8 @@ final class PureCalls {
   }
 
   /**
-   * Returns whether an object has a field, or a record component, of the method's name and type.
+   * Returns whether a method looks like an accessor: it has no parameters, and the class has an
+   * instance field of the same name and type.
    */
   private static boolean isAccessor(Method method, Class<?> receiver) {
     if (method.getParameterCount() > 0) {

@@ -54,7 +54,6 @@ public sealed interface Reading {
     }
   }
 
-  /** A value that is true or false. */
   record Flag(boolean value) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -117,9 +116,9 @@ public sealed interface Reading {
 
   /**
    * The versions of named items such as plug-ins, with the vocabulary that maps their names to
-   * tokens.
+   * tokens (the words that may be sent).
    *
-   * @param libraries the tokens for which the profile names packages
+   * @param libraries the tokens for which the profile names packages, so that advisories can apply
    */
   record Versions(List<Named> versions, Vocabulary vocabulary, Set<String> libraries)
       implements Reading {

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if reading a value causes an exception in the server, or yields a value of an unusable
- * type. A value that is merely absent is null instead.
+ * Thrown if a value cannot be read: the server throws, the value has an unusable type, or the agent
+ * refuses the call or runs out of time. A value that is merely absent is null instead.
  *
- * <p>Its message contains only words of the agent and of the profile, and class names. It never
- * contains a text of the server.
+ * <p>Its message contains only words of the agent and of the profile, and class names, never a text
+ * of the server.
  */
 public final class ReadingFailed extends RuntimeException {
 
@@ -77,7 +77,10 @@ public final class ReadingFailed extends RuntimeException {
     return this;
   }
 
-  /** Aborts the current reading if it has timed out, so that nobody waits for it any more. */
+  /**
+   * Throws if the current thread was canceled because its reading has timed out and nobody waits
+   * for it any more.
+   */
   static void throwIfCancelled() {
     if (AgentThread.isCancelled()) {
       throw new ReadingFailed("took too long");

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the expressions of one profile on the objects that it has captured. Created for each
- * report, so that a {@code let} is read once and the report shows one moment.
+ * report, so that a {@code let} (a named expression) is read once and the report shows one moment.
  *
- * <p>Null always means absent: a capture that has not happened, a member that this version does not
- * have, an empty Optional. It makes all further steps absent, and is never an error and never zero.
- * Only a server's exception or a value of the wrong type is a {@link ReadingFailed}.
+ * <p>Null means absent: a capture that has not happened, a member that this version does not have,
+ * an empty Optional. It makes further steps absent, and is neither an error nor zero. An error,
+ * such as a server's exception or a value of the wrong type, is a {@link ReadingFailed}.
  */
 public final class Readings {
 
@@ -100,14 +100,17 @@ public final class Readings {
   }
 
   /**
-   * Declares the field whose version gets the suffix {@code +build} if a distributor has built the
-   * server. Call this before any reading.
+   * Declares the field whose version gets the suffix {@code +build} if the server is a
+   * distributor's or a development build. Call this before any reading.
    */
   public void markDistributorsIn(Field version) {
     upstreamVersion = version;
   }
 
-  /** Returns the time that the counts cover; empty if there are none. */
+  /**
+   * Returns the time span that this report's counters cover; empty if no counter applies to this
+   * server.
+   */
   public Optional<Duration> countedFor() {
     return Optional.ofNullable(counts.period());
   }
@@ -133,7 +136,10 @@ public final class Readings {
     return value == null ? null : Comparing.text(value);
   }
 
-  /** Like {@link #text}, but returns the text of each element if the value is a container. */
+  /**
+   * Returns the texts of the elements of the first alternative expression that has a value, or its
+   * own text if it is no container; null if none has a value.
+   */
   public @Nullable List<String> texts(List<Expr> alternatives) {
     var value = first(alternatives, null);
     if (value == null) {
@@ -145,9 +151,9 @@ public final class Readings {
   }
 
   /**
-   * Returns the value of a source, null if it is absent. For cases, it is the token of the first
-   * condition that holds, or an empty text if none does. It is absent if all conditions are
-   * unknown.
+   * Returns the value of a field's source; null if it is absent. For a list of conditions, the
+   * value is the token of the first that holds, or an empty text if none does. It is null if all
+   * are unknown, or if one before the match needs an object that was garbage collected.
    */
   @Nullable Object read(Source source, @Nullable Object it) {
     if (source instanceof Alternatives alternatives) {
@@ -172,8 +178,8 @@ public final class Readings {
   }
 
   /**
-   * Returns the value. If it is present, records that these operands were absent and skipped, which
-   * a preview shows.
+   * Returns the value. If it is not null, also records that it was computed without these operands,
+   * which had no value, so that the command {@code preview} can say so.
    */
   <T> @Nullable T despite(List<Expr> absentOperands, @Nullable T value) {
     for (var i = 0; value != null && i < absentOperands.size(); i++) {
@@ -186,16 +192,20 @@ public final class Readings {
     return skipped.all();
   }
 
-  /** Returns the value of the first alternative expression that has one, or null. */
+  /**
+   * Returns the value of the first alternative expression that has one, or null. Stops with null at
+   * an alternative whose captured object is lost.
+   */
   public @Nullable Object first(List<Expr> alternatives, @Nullable Object it) {
     return first(alternatives, it, false);
   }
 
   /**
-   * Returns the value of the first alternative expression that has one, or null.
+   * Returns the value of the first alternative expression that has one, or null. Stops with null at
+   * an alternative whose captured object is lost.
    *
-   * @param canRevealText whether the value is sent as a number or a version, and so must not be
-   *     computed from a text
+   * @param canRevealText whether the value is sent as a number or a version; this then fails if it
+   * was computed from a text or may be an IP address
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {
@@ -215,8 +225,8 @@ public final class Readings {
   }
 
   /**
-   * Returns whether these expressions use a captured object that is gone, so that their value is
-   * lost and not merely absent.
+   * Returns whether these expressions use a capture that was garbage collected or had too many
+   * objects, so that their value is lost and not merely absent.
    */
   public boolean dependsOnGoneObject(List<Expr> expressions) {
     for (var capture : capturesIn(expressions)) {
@@ -227,9 +237,6 @@ public final class Readings {
     return false;
   }
 
-  /**
-   * Returns whether an expression uses a captured object that is gone, directly or through lets.
-   */
   boolean dependsOnGoneObject(Expr expr) {
     return dependsOnGoneObject(List.of(expr));
   }
@@ -253,8 +260,8 @@ public final class Readings {
   }
 
   /**
-   * Collects the names that expressions use, following each {@code let} only once. A let may use
-   * another let twice, so the time could otherwise double with each.
+   * Collects the names that expressions use, also through {@code let}s (named expressions). Follows
+   * each let only once, since the time could otherwise double with each level.
    */
   private void addNames(List<Expr> expressions, Set<String> to) {
     for (var expression : expressions) {
@@ -340,8 +347,9 @@ public final class Readings {
   }
 
   /**
-   * Returns the value of a name in the profile: a capture, or a {@code let}, which is read once per
-   * report unless it uses {@code it}.
+   * Returns the value of a name in the profile: a counter's total, a captured object, or a {@code
+   * let} (named expression), which is read once per report unless it uses the current element
+   * {@code it}.
    */
   @Nullable Object named(String name, @Nullable Object it) {
     var let = lets.get(name);

@@ -12,15 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the single objects that a profile has captured alive until the server stops. Many programs
- * drop their server's object once its threads run, and its values would vanish with the next
- * garbage collection.
+ * Keeps the single objects that a profile has captured from being garbage collected until the
+ * server stops, since many programs drop their server's object once its threads run.
  *
- * <p>No class loader may leak through this. So an object whose class is not on the JVM's class path
- * is kept by {@link ClassScopedObjects}, only as long as its loader lives anyway. A captured object
- * other than the server itself may refer to one of the server's applications, and nothing tells the
- * agent when that application is undeployed. Such objects are therefore kept only while the JVM has
- * no class loader that could be an application's (contributing/decisions/0043).
+ * <p>No class loader may leak through this. So an object whose class is not on the class path is
+ * kept only as long as its loader lives anyway ({@link ClassScopedObjects}). An object other than
+ * the server itself may refer to an application that is undeployed later, so it is kept only while
+ * the JVM has no class loader that could be an application's (contributing/decisions/0043).
  */
 public final class Retention {
 
@@ -79,9 +77,9 @@ public final class Retention {
   }
 
   /**
-   * Returns whether a class on the current stack comes from an application's class loader. It
-   * matches loaded classes by name, since a stack trace has only names and a {@code StackWalker}
-   * would load a dozen classes.
+   * Returns whether a class on the current stack comes from a class loader that may be discarded
+   * before the owner's, such as a web application's. It matches loaded classes by name, since a
+   * stack trace has only names and a {@code StackWalker} would load a dozen classes.
    */
   private boolean isCalledByApplication(Class<?> owner) {
     var callers = new HashSet<String>();
@@ -111,9 +109,8 @@ public final class Retention {
   }
 
   /**
-   * Updates what is kept alive, and must be called after each start and each stop. A stop releases
-   * all objects of the profile, and no new objects are kept until the next start. If the server
-   * still runs, another server object may have taken over.
+   * Updates which captured objects are kept from garbage collection; call it after each start and
+   * each stop of a server. While a profile's server is not running, none of its objects are kept.
    */
   public synchronized void setRunning(String profile, boolean isRunning) {
     if (isRunning) {

@@ -37,7 +37,6 @@ public final class SpringContexts {
     return null;
   }
 
-  /** Returns whether an object is a Spring application context that has closed or failed. */
   static boolean hasEnded(Object captured) {
     var type = contextType(captured);
     return type != null && hasEnded(captured, type);

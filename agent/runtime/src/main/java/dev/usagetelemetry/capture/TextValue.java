@@ -13,9 +13,10 @@ final class TextValue {
   private TextValue() {}
 
   /**
-   * Returns a value as a whole number, parsing its text if necessary.
+   * Returns a value as a whole number: a number without its fraction, a duration or an instant as
+   * seconds, anything else by parsing its text.
    *
-   * @return null if it is no number, or if it is outside the bounds in the profile
+   * @return null if the text is no whole number, or if the result is outside the bounds
    */
   static @Nullable Long number(Object value, int min, int max) {
     var number = Numbers.of(value);
@@ -41,12 +42,12 @@ final class TextValue {
   }
 
   /**
-   * Returns whether an argument may contain a text: a string, its characters, an address, a list of
-   * names.
+   * Returns whether an argument of a call may contain a text of the server, such as a string, an
+   * address or a list of names. Booleans, enums, classes and numbers never do.
    *
-   * @param toUtility whether a static method gets the argument. A static method computes something
-   *     from any argument, but an instance method answers from the object's own state: {@code
-   *     cluster.isSuspected(member)}
+   * @param toUtility whether a static method gets the argument. Only then does an object of a
+   * server's own class count, since an instance method answers from its own state: {@code
+   * cluster.isSuspected(member)}
    */
   static boolean mayContainText(Object argument, boolean toUtility) {
     return !(argument instanceof Boolean

@@ -29,7 +29,7 @@ final class TypedReadings {
     this.elements = elements;
   }
 
-  /** Reads the current value of a field; null if it is absent. See {@link Readings#read(Field)}. */
+  /** Reads the current value of a field; null if it is absent. */
   @Nullable Reading of(Field field) {
     var kind = field.kind();
     if (kind instanceof FieldKind.Tally tally && field.span() == Field.Span.USES) {
@@ -53,7 +53,6 @@ final class TypedReadings {
     return kind.accept(new Conversion(value));
   }
 
-  /** Converts one raw value to a reading of the visited kind of field. */
   private final class Conversion implements FieldKind.Visitor<Reading> {
     private final Object value;
 
@@ -117,8 +116,8 @@ final class TypedReadings {
   }
 
   /**
-   * Converts a number to a long, and a duration to its seconds. A fraction or a number that is too
-   * large fails, since a truncated number would be wrong.
+   * Converts a number to a long, and a duration or an instant to its seconds. Fails for other
+   * types, a fraction or a number that is too large, since a truncated number would be wrong.
    */
   private static Long wholeOf(Object value) {
     var number = Numbers.of(value);
@@ -179,8 +178,9 @@ final class TypedReadings {
   }
 
   /**
-   * Returns the value of the first alternative that has one. For a version field, a text without a
-   * version, such as "Development Snapshot", counts only if no later alternative has a version.
+   * Returns the value of the first alternative expression that has one. For a version field, a text
+   * without a version, such as "Development Snapshot", is returned only if no later alternative has
+   * a version.
    */
   private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
     if (!(kind instanceof FieldKind.Version)) {

@@ -10,9 +10,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the applications whose configuration the agent has tried to read, without success so far.
- * If such an application goes away, it may have opted out and can no longer be read, so the doubt
- * stays until the restart.
+ * Tracks the applications whose configuration the agent has not yet been able to search for
+ * opt-outs. If such an application goes away, it may have opted out, so reading fails from then
+ * until the restart.
  */
 public final class UnreadApplications {
 
@@ -41,8 +41,8 @@ public final class UnreadApplications {
   }
 
   /**
-   * Notes that an application runs whose configuration was not captured. It stays unread for good:
-   * reading a later application does not make up for it.
+   * Notes that an application runs whose configuration was not captured and so may hold an opt-out.
+   * From now on, {@link #readAll} always fails.
    */
   public synchronized void addUncaptured() {
     unreadCount++;
@@ -50,12 +50,12 @@ public final class UnreadApplications {
 
   /**
    * Reads the configuration of each application, even after one has failed. This calls the
-   * applications' code, so it must run on a reader thread.
+   * applications' code, so it must run on a thread that may hang.
    *
    * @param newcomers the applications that are tried for the first time; those that have already
-   *     ended need no reading
+   * ended need no reading
    * @param reader returns the values of one application; empty if it has ended
-   * @return all values so far, including those of a round that failed or timed out
+   * @return all values so far, including those of earlier calls that failed or timed out
    * @throws ReadingFailed if an application fails, or has gone without ever being read
    */
   public List<Map.Entry<String, String>> readAll(

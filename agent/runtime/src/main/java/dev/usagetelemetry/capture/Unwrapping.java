@@ -11,7 +11,6 @@ final class Unwrapping {
   /** Deeper than anybody nests wrappers. The limit stops at a wrapper that contains itself. */
   private static final int MAX_DEPTH = 16;
 
-  /** Cached, since {@code values()} makes a copy each time. */
   private static final WrapperTypes[] WRAPPERS = WrapperTypes.values();
 
   private Unwrapping() {}
@@ -21,8 +20,8 @@ final class Unwrapping {
   }
 
   /**
-   * Unwraps only the JDK's own wrapper classes, at any depth, since a server's own future may
-   * block.
+   * Unwraps nested wrappers such as Optional, but stops at any class that is not the JDK's, since a
+   * server's own future may block.
    */
   static @Nullable Object unwrapJdk(@Nullable Object value, Members members) {
     return unwrap(value, members, true);

@@ -47,7 +47,10 @@ final class UseCounter {
     }
   }
 
-  /** Returns the adder for the hooked methods with this token, and creates it if needed. */
+  /**
+   * Returns the adder for a label (the word under which a profile counts calls of some hooked
+   * methods), and creates it if needed.
+   */
   LongAdder ofPlace(String label) {
     listed.putIfAbsent(label, new LongAdder());
     return requireNonNull(listed.get(label));

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class WeakIdentitySet {
 
   /**
-   * More objects would cost the host application memory and time: each has a weak reference here
-   * until it is collected.
+   * The most objects that the set holds. Each costs the host application a weak reference until it
+   * is collected.
    */
   static final int MAX_SIZE = 100_000;
 

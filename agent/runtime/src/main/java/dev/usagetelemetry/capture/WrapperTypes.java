@@ -67,10 +67,6 @@ public enum WrapperTypes {
     return type.isInstance(value);
   }
 
-  /**
-   * Returns the fully qualified name of the wrapper type, of which a server may have its own
-   * subclass.
-   */
   public String typeName() {
     return type.getName();
   }

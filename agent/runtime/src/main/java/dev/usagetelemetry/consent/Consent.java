@@ -23,15 +23,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision whether messages may be sent. Only {@link #decide} makes it, and only that method
- * can create a {@link Granted}. Code that sends needs a {@code Granted}, so code that has not
- * checked consent does not compile. The agent and the commands {@code status}, {@code explain} and
- * {@code ledger send} all go through {@code ConsentState}.
+ * The decision whether messages may be sent. Only {@link #decide} can create a {@link Granted}, and
+ * code that sends needs one, so code that has not checked consent does not compile. The agent and
+ * the commands {@code status}, {@code explain} and {@code ledger send} all go through {@code
+ * ConsentState}.
  *
- * <p>The precedence of the settings' sources applies to values only, not to consent. An opt-out
- * counts from every source and at any time, and stays until the restart. An opt-in counts only from
- * the operator's sources, and only at the start. A source that cannot be read counts as an opt-out
- * until it can be read.
+ * <p>For consent, no source of settings overrides another. An opt-out counts from every source and
+ * at any time, and stays until the restart. An opt-in counts only from the operator's sources, and
+ * only at the start. A source that cannot be read counts as an opt-out until it can be read.
  */
 public sealed interface Consent {
 
@@ -51,7 +50,6 @@ public sealed interface Consent {
     return null;
   }
 
-  /** Describes this decision in words, for an operator and for the ledger file. */
   String describe();
 
   /**
@@ -73,16 +71,17 @@ public sealed interface Consent {
   }
 
   /**
-   * Returns a log line on how to opt in to today's fields, if messages are sent under an opt-in to
-   * an earlier set of fields.
+   * If the operator has opted in only to an earlier release's fields, returns the log line that
+   * says how to opt in to the current fields; otherwise empty.
    */
   default Optional<LogText> renewal() {
     return Optional.empty();
   }
 
   /**
-   * Returns the log line that follows the disclosure if messages are held back because a running
-   * product's telemetry switch could not be read.
+   * Returns a log line saying that nothing is sent for now, if the reason is that a possible source
+   * of an opt-out, such as a running product's telemetry switch, could not be read; otherwise
+   * empty.
    */
   default Optional<LogText> heldBack() {
     return Optional.empty();
@@ -127,19 +126,18 @@ public sealed interface Consent {
           : Optional.empty();
     }
 
-    /** Returns who has opted in, and how; empty if no opt-in is required. */
+    /** Returns who has opted in, and how; empty if sending needs no opt-in. */
     public Optional<OptIn.Yes> explicitOptIn() {
       return Optional.ofNullable(yes);
     }
 
-    /** Returns the only endpoint to which messages may be posted. */
     public Endpoint endpoint() {
       return endpoint;
     }
 
     /**
-     * Returns the line for a missing disclosure, which is the only reason to announce a message as
-     * not sent once consent is granted.
+     * Returns the line "not sent, since it could not be disclosed". With consent granted, the only
+     * reason not to send is that the operator could not be shown the telemetry announcement.
      */
     @Override
     public LogText notSent() {
@@ -171,13 +169,13 @@ public sealed interface Consent {
   }
 
   /**
-   * Somebody has opted out: the agent opens no socket and looks up no host name.
+   * Somebody has opted out, or may have: the agent opens no socket and looks up no host name.
    *
-   * @param by the variable or setting that opted out
+   * @param by the variable, setting or unreadable source that counts as the opt-out
    * @param unclearOptOuts the sources whose value is neither true nor false; each counts as an
-   *     opt-out
-   * @param hasDeclinedOptIn whether an opt-in is required here, and an environment variable has
-   *     opted out
+   * opt-out
+   * @param hasDeclinedOptIn whether an opt-in is required here and {@code by} is an environment
+   * variable
    */
   record OptedOut(Statement by, List<String> unclearOptOuts, boolean hasDeclinedOptIn)
       implements Consent {
@@ -186,8 +184,8 @@ public sealed interface Consent {
     }
 
     /**
-     * Returns whether somebody has really opted out; false if the opt-out is only assumed because a
-     * source cannot be read or a setting came too late to be obeyed.
+     * Returns whether somebody has really opted out; false if the opt-out is only assumed, because
+     * a source cannot be read or a setting came after premain and cannot be obeyed.
      */
     public boolean isCertain() {
       return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
@@ -289,16 +287,16 @@ public sealed interface Consent {
   }
 
   /**
-   * Decides whether messages may be sent. Any opt-out wins over any opt-in, and over a missing
-   * endpoint. A missing opt-in also wins over a missing endpoint: a message that only lacks an
-   * endpoint may be sent later, but a message without consent may not.
+   * Decides whether messages may be sent. Any opt-out wins over any opt-in. An opt-out or a missing
+   * opt-in is reported before a missing endpoint: a message that only lacks an endpoint may be sent
+   * later, but a message without consent may not.
    *
-   * @param statements all settings from all sources so far, including the {@link ProductVariables}
+   * @param statements the values of settings and opt-out variables, from all sources so far
    * @param settings with the endpoint and the organization's policy, which may forbid sending or
-   *     supply a missing opt-in, but never overrules an opt-out
+   * supply a missing opt-in, but never overrules an opt-out
    * @param profile the id of the profile that reports
    * @param question the request for an opt-in if {@link #isOptInRequired}; else null
-   * @param now in milliseconds since 1970; the end date takes effect at midnight UTC
+   * @param now in milliseconds since 1970; the setting {@code until} takes effect at midnight UTC
    */
   static Consent decide(
       Collection<Statement> statements,
@@ -308,8 +306,8 @@ public sealed interface Consent {
       long now) {
     var policy = settings.policy().orElse(null);
     var isOptInRequired = isOptInRequired(statements, settings);
-    // Declining the opt-in counts as an opt-out if no opt-in is required, or if another copy of the
-    // agent or a late setting requires it. The operator need not know which case applies.
+    // optin=false counts as an opt-out in two cases: no opt-in is required, or another copy of the
+    // agent or a property set after premain requires one.
     var decliningOptsOut = !isOptInRequired || requiresOptIn(statements, Authority.OPT_OUT_ONLY);
     var out = new ArrayList<Statement>(0);
     var notUnderstood = new ArrayList<String>(0);

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds all opt-outs and opt-ins seen in this process so far, for the agent and for the command
- * {@code ledger send}. Each decision first rereads the sources that can change, and nothing is ever
- * removed: an opt-out stays until the restart. A failure to read a source is not kept, so it holds
- * back only the current message. {@link OptOutScope} decides whose opt-outs count.
+ * {@code ledger send}. The sources that can change are reread for each message, and nothing is ever
+ * removed: an opt-out stays until the restart. A temporary failure to read a source is not kept, so
+ * it holds back only the current message. {@link OptOutScope} decides whose opt-outs count.
  */
 public final class ConsentState {
 
@@ -39,7 +39,7 @@ public final class ConsentState {
   private final List<Statement> statements;
 
   /**
-   * The ids of the embedded products that have opted out. Their parts are left out, but the
+   * The ids of the embedded products that have opted out. Their data is left out, but the server's
    * messages are still sent.
    */
   private final Set<String> excluded = new HashSet<>();
@@ -52,7 +52,10 @@ public final class ConsentState {
 
   private int copiesRead;
 
-  /** Null until a setting is set after premain, or by another copy of the agent. */
+  /**
+   * The settings that came after premain or from another copy of the agent; null until there is
+   * one.
+   */
   private @Nullable LateSettings late;
 
   /**
@@ -79,8 +82,8 @@ public final class ConsentState {
   }
 
   /**
-   * Returns a log line for each setting that was set too late to have an effect. The list only
-   * grows.
+   * Returns a log line for each setting that has no effect because it came after premain or from
+   * another copy of the agent. The list only grows.
    */
   public synchronized List<LogText> ignoredSettings() {
     refresh();
@@ -88,8 +91,8 @@ public final class ConsentState {
   }
 
   /**
-   * Returns the environment variables that opt out of a product's messages. The variable that the
-   * disclosure names comes first.
+   * Returns the environment variables that opt out of a product's messages, first the one that
+   * operators are told to use.
    */
   public synchronized Set<String> optOutVariables(ProfileHeader reporting) {
     var variables = ownVariables(reporting);
@@ -97,7 +100,10 @@ public final class ConsentState {
     return variables;
   }
 
-  /** Returns the opt-out variables of the products that are known to be in this process. */
+  /**
+   * Returns the opt-out variables of the reporting product, of the other products known to be in
+   * this process, and those that the settings name.
+   */
   private Set<String> ownVariables(ProfileHeader reporting) {
     refresh();
     var variables = new LinkedHashSet<String>();
@@ -110,17 +116,17 @@ public final class ConsentState {
   /**
    * Decides whether the messages of a product may be sent now.
    *
-   * @param fields the fields that an opt-in would cover; if null, an opt-in to a named set of
-   *     fields does not count
+   * @param fields the fields that would be sent; if null, an opt-in that is limited to a specific
+   * set of fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(with(readStatements(reporting)), reporting, fields);
   }
 
   /**
-   * Decides from only those opt-outs and opt-ins that last until the restart, without reading any
-   * product's switch. The disclosure is shown once, so it must not say that nothing is sent just
-   * because a switch is unreadable now: an hour later, the switch may be readable.
+   * Decides from the stored opt-outs and opt-ins, which hold until the restart, without reading any
+   * source again. This is for the announcement at the start: it is shown once, so it must not say
+   * that nothing is sent just because a product's telemetry switch is unreadable for the moment.
    */
   public synchronized Consent decideLasting(
       ProfileHeader reporting, OptIn.@Nullable Fields fields) {
@@ -128,16 +134,17 @@ public final class ConsentState {
   }
 
   /**
-   * Reads the current opt-outs and opt-ins for a product's messages. Stores the lasting statements,
-   * and returns those that apply to this decision only.
+   * Reads the current opt-outs and opt-ins for a product's messages. Stores those that hold until
+   * the restart, and returns those that count for this decision only, such as for a source that is
+   * unreadable right now.
    */
   private List<Statement> readStatements(ProfileHeader reporting) {
     var variables =
         ProductVariables.ofMessage(
             ownVariables(reporting), scope.variablesOfPossibleOwners(reporting), optIn(reporting));
     if (reporting.rank() == Rank.COMPONENT) {
-      // The opt-out of a component (a library) only removes its own part from messages, so it is
-      // not stored.
+      // The opt-out of a component (a library) removes only its own data from messages, so it is
+      // not stored as an opt-out of the process.
       return variables.in(process);
     }
     var forNow = new ArrayList<Statement>(0);
@@ -174,11 +181,11 @@ public final class ConsentState {
 
   /**
    * Decides whether a message from a ledger file, which was made elsewhere, may be sent from this
-   * process. The variables of its product are not stored, since the next message may be of another
-   * product.
+   * process. The values of its product's variables are not stored, since the next message may be of
+   * another product.
    *
-   * @param recorded the opt-out variables that applied where the message was made, the disclosed
-   *     variable first
+   * @param recorded the names of the opt-out variables where the message was made, first the one
+   * that operators were told to use
    */
   public synchronized Consent decideForRecorded(
       String profile, Collection<String> recorded, OptIn.Fields fields) {
@@ -215,8 +222,8 @@ public final class ConsentState {
   }
 
   /**
-   * Returns the headers of the profiles that other copies of the agent were given. An unreadable
-   * profile counts as an opt-out, since it may have defined one.
+   * Returns the headers of the profiles that other copies of the agent were given. Stores an
+   * opt-out if such a profile is unreadable, since it may define an opt-out variable that is set.
    */
   private List<ProfileHeader> profilesOfCopies() {
     var headers = new ArrayList<ProfileHeader>(0);
@@ -257,7 +264,8 @@ public final class ConsentState {
   }
 
   /**
-   * Adds the settings that the server and other copies of the agent have set since the last call.
+   * Reads the agent's system properties and the arguments of other copies of the agent, and stores
+   * the settings that are new since the last call.
    */
   public synchronized void refresh() {
     var properties = Statements.inCurrentProperties(process);
@@ -288,8 +296,8 @@ public final class ConsentState {
   }
 
   /**
-   * Stores the statements that are new, and those in any configuration file that they name. Returns
-   * what was added.
+   * Stores the settings that are not stored yet, and those in any configuration file that they
+   * name. Returns what was added.
    */
   private List<Statement> add(List<Statement> later) {
     var before = statements.size();

@@ -5,7 +5,7 @@ import dev.usagetelemetry.model.LogLine;
 
 /**
  * The text with which the agent announces telemetry once the server has started: a heading, an
- * underline and three sentences. If an opt-in is required and an environment variable has given or
+ * underline and three lines. If an opt-in is required and an environment variable has given or
  * declined it, the text is one line.
  */
 public final class Disclosure {
@@ -35,8 +35,8 @@ public final class Disclosure {
   }
 
   /**
-   * Returns whether a line of a server's output belongs to the disclosure that an operator sees
-   * after opting out.
+   * Returns whether a line of a server's output looks like a line of the telemetry announcement
+   * that an operator sees after opting out.
    */
   public static boolean hasLine(String line) {
     return line.equals(HEADING)
@@ -111,9 +111,11 @@ public final class Disclosure {
   }
 
   /**
-   * Returns the disclosure's sentences on what the messages hold, each preceded by a blank. Only
-   * messages with {@code privacy=strict} are called "anonymous" instead: lasting ids show whether
-   * two messages are from one server, and exact sizes are unique to most servers.
+   * Returns the sentences that say that messages hold no names or addresses, how often their ids
+   * change, and when the collection ends, if it does. Each begins with a blank. Anonymous messages
+   * ({@code privacy=strict}, no service label) get only the end date. No others are called
+   * anonymous: ids show whether two messages are from one server, and exact sizes are unique to
+   * most servers.
    */
   private static String promise(Identity identity, Ids ids) {
     var names =
@@ -127,8 +129,9 @@ public final class Disclosure {
   }
 
   /**
-   * Returns the end of the sentence on addresses and ids. It says "at least" every 90 days, since
-   * ids change at each start if the cluster has no usable key.
+   * Returns the end of the sentence that says that messages hold no addresses, and how often their
+   * ids change. It says "at least" every 90 days, since ids change at each start if the cluster has
+   * no secret to derive them from.
    */
   private static String addressesAnd(Ids ids) {
     return ids == Ids.NONE
@@ -167,7 +170,7 @@ public final class Disclosure {
         + also;
   }
 
-  /** Capitalizes a company that is described and not named, such as "your organization". */
+  /** Capitalizes a company's name if it begins with "the" or "your", as in "your organization". */
   private static String capitalized(String company) {
     return company.startsWith("the ") || company.startsWith("your ")
         ? Character.toUpperCase(company.charAt(0)) + company.substring(1)
@@ -197,8 +200,8 @@ public final class Disclosure {
     }
 
     /**
-     * Returns the sentence that asks for an opt-in, and says that the opt-in can be limited to
-     * today's fields.
+     * Returns the sentence that asks for an opt-in. If the current set of fields has a name, it
+     * also says how to opt in to only those fields.
      */
     private static String question(Consent.NotOptedIn not) {
       var optIn = not.answer().question();

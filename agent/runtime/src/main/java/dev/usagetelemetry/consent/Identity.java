@@ -62,18 +62,19 @@ public record Identity(
   static final String IN_CONFIGURATION = " in the application's configuration";
 
   /**
-   * Returns the names for a product's disclosure, in words that are also true if its maker does not
-   * collect the data.
+   * Returns who collects data about which product, assuming that a framework or a container runs
+   * inside some application and not on its own.
    */
   public static Identity of(ProfileHeader header, Settings settings) {
     return of(header, settings, false);
   }
 
   /**
-   * Returns the names for the disclosure of a server that has started.
+   * Returns who collects data about which product, for a server that has started.
    *
-   * @param isStandalone whether the server's own main class has started it. A framework that has an
-   *     application's configuration counts as embedded even then
+   * @param isStandalone whether the server's own main class has started it, so that a framework or
+   * a container is not described as part of another server. One that has application
+   * configurations, as Spring Boot does, is described so even then
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());
@@ -99,8 +100,9 @@ public record Identity(
   }
 
   /**
-   * Returns the command that shows what is collected. It is {@code preview} for an operator's
-   * profile and for a server without a profile, since the jar has no dictionary for these.
+   * Returns the command that shows what is collected: {@code dictionary}, which documents built-in
+   * profiles, or {@code preview} if the settings name any custom profiles or the server has no
+   * profile.
    */
   private static String command(ProfileHeader header, Settings settings) {
     return settings.profiles().isEmpty() && header.rank() != Rank.UNKNOWN
@@ -108,15 +110,18 @@ public record Identity(
         : "preview PID";
   }
 
-  /** Returns the name of the agent's jar, without its path, as one word for the shell. */
+  /**
+   * Returns the file name of the agent's jar, quoted for a shell if necessary. Falls back to the
+   * standard name if the real one is unknown or cannot be used.
+   */
   public String jar() {
     try {
       var source = Identity.class.getProtectionDomain().getCodeSource();
-      // Take the package of the class loader, since that class is one of the few that are loaded
-      // with the jar's manifest.
+      // Ask the package of the agent's class loader for the manifest's title: most other classes of
+      // the agent are loaded without the manifest.
       var entry = Identity.class.getClassLoader().getClass().getPackage();
-      // If the agent was merged into an application's jar, that jar starts the server and has no
-      // commands, so name the stock jar.
+      // If the agent was merged into an application's jar, java -jar would start that server and
+      // not the agent's commands, so use the standard jar name.
       return source != null && TITLE.equals(entry.getImplementationTitle())
           ? shellWord(
               new File(source.getLocation().toURI().getPath()).getName(), File.separatorChar)
@@ -127,8 +132,8 @@ public record Identity(
   }
 
   /**
-   * Quotes a file name for {@code java -jar} in a shell. Returns the stock jar's name if the name
-   * cannot be quoted safely.
+   * Returns a file name as an argument for {@code java -jar} in a shell, quoted if necessary; the
+   * agent's standard jar name if it cannot be quoted safely.
    *
    * @param separator the path separator; a backslash means Windows, where only double quotes work
    */
@@ -163,10 +168,10 @@ public record Identity(
   }
 
   /**
-   * Returns the opt-out variable that the disclosure names. Unless a setting gives one, the
-   * profile's own variable comes first, since the images of such products read variables with the
-   * usual prefix as settings. Next comes the variable for a renamed product, then the variable for
-   * the profile's id.
+   * Returns the opt-out variable that operators are told to use: the one from the settings, else
+   * the profile's own, else one made from the setting {@code product}, else one made from the
+   * profile's id. A profile has its own if the product's container image would take the usual name
+   * for one of its settings.
    */
   private static String optOutVariable(ProfileHeader header, Settings settings) {
     var variables = new ArrayList<String>();
@@ -182,8 +187,8 @@ public record Identity(
   }
 
   /**
-   * Returns who collects the data. That is the operator's organization if its policy redirects the
-   * messages. If nobody has named a company, the endpoint's host at least shows who receives them.
+   * Returns who collects the data: "your organization" if a policy redirects the messages, else the
+   * company from the settings or the profile, else the endpoint's host, else "the distributor".
    */
   private static String company(ProfileHeader header, Settings settings) {
     if (settings.policy().isPresent() && settings.policy().get().endpoint().isPresent()) {

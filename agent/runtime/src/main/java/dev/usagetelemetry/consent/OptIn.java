@@ -49,8 +49,8 @@ public final class OptIn {
   }
 
   /**
-   * Creates the request for these fields. If they are null, the set has no name, so that only an
-   * unrestricted opt-in counts.
+   * Creates the request for an opt-in to these fields. If they are null, only an opt-in that is not
+   * limited to a set of fields counts.
    */
   static OptIn about(String variable, @Nullable Fields fields) {
     return new OptIn(variable, fields == null ? () -> "" : fields);
@@ -66,15 +66,14 @@ public final class OptIn {
     String name();
 
     /**
-     * Returns which of today's fields an opt-in to the named earlier set covers; nothing if that
-     * set is unknown.
+     * Returns which of the current fields are covered by an opt-in to an earlier release's set of
+     * fields, given that set's name (a hash); none if the name is unknown.
      */
     default Coverage coveredBy(String earlier) {
       return Coverage.NONE;
     }
   }
 
-  /** The outcome of the request for an opt-in: clearly given, or not. */
   sealed interface Result {}
 
   /**
@@ -113,7 +112,10 @@ public final class OptIn {
     }
   }
 
-  /** The set of fields that an opt-in names, if it differs from today's set. */
+  /**
+   * An earlier release's set of fields to which an opt-in is limited: the setting that names it,
+   * and which of the current fields it covers.
+   */
   record EarlierSet(Statement namedBy, Coverage coverage, Fields today) {}
 
   /**
@@ -128,7 +130,8 @@ public final class OptIn {
       implements Result {}
 
   /**
-   * Evaluates all statements about the opt-in.
+   * Decides from the values of {@code optin} in all sources whether somebody has clearly opted in.
+   * A refusal or an unclear value anywhere prevents that.
    *
    * @param policy the organization's policy, which may opt in for all its servers
    */

@@ -35,9 +35,10 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-out variables that cover a process: those of the reporting product, and of each
-   * product that is present or that somebody expects there. Components are left out, since a
-   * component's opt-out only removes its own part.
+   * Returns the opt-out variables that stop all messages of this process: those of the reporting
+   * product, of the other products here, of those that the jar is branded for, and of other agent
+   * copies' profiles. Variables of other components (libraries) are left out, since they remove
+   * only that component's data.
    *
    * @param ofCopies the profiles of other copies of the agent
    */
@@ -64,9 +65,9 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-out variables of all known products if the reporting server is a framework, a
-   * container or a server without a profile, since such a server may run as a part of any product.
-   * Otherwise returns none.
+   * Returns the opt-out variables of all known products except components (libraries) if the
+   * reporting server is a framework, a container or a server without a profile, since such a server
+   * may be a part of any product. Otherwise returns none.
    */
   Set<String> variablesOfPossibleOwners(ProfileHeader reporting) {
     var variables = new LinkedHashSet<String>();
@@ -81,8 +82,9 @@ final class OptOutScope {
   }
 
   /**
-   * Returns whether a product's opt-out variables cover the whole process. A component's do not,
-   * and a server that only the setting {@code product} names gets its variables from the settings.
+   * Returns whether the opt-out variables of a product's profile stop all messages of the process.
+   * False for a component (a library), and for a server that only the setting {@code product}
+   * names, whose variables come from the settings.
    */
   private boolean hasVariables(ProfileHeader product) {
     return product.rank() != Rank.COMPONENT
@@ -90,8 +92,9 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-out variables for a message from a ledger file, in addition to those that the
-   * ledger entry names: a forged entry, or an entry of an early version, may lack them.
+   * Returns the opt-out variables that this agent knows for a message from a ledger file. They
+   * count besides those in the ledger entry, since a forged entry, or one of an early version, may
+   * lack them.
    */
   Set<String> variablesOfRecorded(String profile) {
     var variables = new LinkedHashSet<String>();
@@ -106,11 +109,11 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-outs against the reporting product's messages from the switches and application
-   * configurations of all products in this process.
+   * Returns the opt-outs against the reporting product's messages from the own telemetry switches
+   * and the application configurations of the products in this process. A switch that removes only
+   * an embedded product's data is left out.
    *
-   * @param variables the variables that count for these messages, however an application spells
-   *     them
+   * @param variables the opt-out variables to look for in the configurations, in any spelling
    */
   List<Statement> optOuts(ProfileHeader reporting, ProductVariables variables) {
     var statements = new ArrayList<Statement>(0);
@@ -124,11 +127,11 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the statements that decide whether an embedded product's part may be in the reporting
-   * product's message.
+   * Returns the settings that may keep an embedded product's data out of the reporting product's
+   * message: its own telemetry switch and, for a component (a library), its opt-out variables.
    *
-   * @param asksConfigurations whether to read application configurations; false once nothing is
-   *     sent anyway
+   * @param asksConfigurations whether to read application configurations too; false once nothing is
+   * sent anyway
    */
   List<Statement> aboutEmbedded(
       ProfileHeader embedded,
@@ -162,11 +165,11 @@ final class OptOutScope {
   }
 
   /**
-   * Returns whether a product's telemetry switch removes only that product's part, and does not
-   * stop the whole message. A vendor who embeds Hazelcast turns Hazelcast's own telemetry off,
-   * which is no operator's opt-out from the vendor's telemetry. The switch does stop the message in
-   * a framework or a container, where the agent knows of no vendor, and in a built-in product that
-   * does not list the product as its part and so may run it for an application.
+   * Returns whether a product's own telemetry switch removes only that product's data, instead of
+   * stopping the reporting product's whole message. That is so for a library, and for a product
+   * that the reporting product is known to embed, unless its profile extends the switch to the
+   * whole JVM. A vendor who embeds Hazelcast turns Hazelcast's telemetry off, which is no
+   * operator's opt-out from the vendor's.
    */
   private boolean isOnlyEmbedded(ProfileHeader product, ProfileHeader reporting) {
     if (product.id().equals(reporting.id()) || product.isOptOutForWholeJvm()) {

@@ -32,8 +32,9 @@ final class ProductOptOuts {
   }
 
   /**
-   * Returns an opt-out if the product's own telemetry switch is off or unreadable. An unreadable
-   * switch of a stopped product is ignored, unless it could never be read while the product ran.
+   * Returns an opt-out if the product is in use and its own telemetry switch is off or unreadable.
+   * An unreadable switch of a stopped product is ignored, unless it could never be read while the
+   * product ran.
    */
   List<Statement> fromSwitch() {
     if (activity() == Activity.NONE) {

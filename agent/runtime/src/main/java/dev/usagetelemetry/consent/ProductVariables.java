@@ -19,18 +19,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The environment variables with which operators opt out or in for specific products, such as
- * {@code KAFKA_TELEMETRY_OPTOUT} and {@code KAFKA_TELEMETRY_OPTIN}, and those that apply to all
- * products.
+ * The environment variables with which operators opt out or in: for one product, such as {@code
+ * KAFKA_TELEMETRY_OPTOUT} and {@code KAFKA_TELEMETRY_OPTIN}, or for all.
  *
- * <p>A product has several, and each of them counts: the variables for its profile's id, for its
- * usual name and for any name in the settings, and the variable that the profile gives. So a vendor
- * who renames a product does not cancel an operator's opt-out.
- *
- * <p>Misspelled names count too, also among the system properties and in the configuration of an
- * application: {@code USAGE_TELEMETRY_OPT_OUT}, {@code do_not_track}, {@code
- * -Dusage.telemetry.opt-out}. An operator who has set one wants to opt out, and nothing would say
- * that it has no effect. The same goes for a name that somebody has guessed ({@link SwitchName}).
+ * <p>A product has one for each of its names, and each counts, so a vendor who renames it does not
+ * cancel an opt-out. Misspelled and guessed names opt out too ({@code do_not_track}, {@code
+ * -Dusage.telemetry.opt-out}, {@link SwitchName}), also as system properties and in an
+ * application's configuration, since nothing would tell the operator that they have no effect.
  *
  * <p>Uses no streams or lambdas, since every server start runs this.
  */
@@ -96,7 +91,10 @@ public final class ProductVariables {
     return new ProductVariables(component.id(), of(component), "");
   }
 
-  /** Registers opt-out variables, and for each the opt-in variable with the matching name. */
+  /**
+   * Registers opt-out variables and, for each with {@code TELEMETRY_OPTOUT} in its name, the
+   * matching opt-in variable.
+   */
   private void addKeys(Collection<String> optOuts) {
     for (var variable : optOuts) {
       keys.put(Key.spelling(variable), Key.OPTOUT);
@@ -176,9 +174,8 @@ public final class ProductVariables {
   }
 
   /**
-   * Turns the value of a variable that {@link #hasName} accepts into a statement. A misspelled or
-   * guessed name can only opt out. An opt-out variable with an empty value opts out, and so does
-   * one that has been removed meanwhile.
+   * Turns the name and value of an opt-out or opt-in variable into a setting. A misspelled or
+   * guessed name can never opt in. An opt-out variable with an empty or null value opts out.
    */
   Statement statement(String name, @Nullable String value, Origin origin) {
     var text = value == null ? "" : value;
@@ -199,8 +196,8 @@ public final class ProductVariables {
   }
 
   /**
-   * Returns the opt-out variables of one product, for each of its names. The variable that the
-   * disclosure names comes first.
+   * Returns the opt-out variables of one product: the one that its profile gives, if any, then
+   * those made from its id and from its name.
    */
   public static Set<String> of(ProfileHeader header) {
     var variables = new LinkedHashSet<String>();
@@ -252,8 +249,8 @@ public final class ProductVariables {
    * No setting can choose it freely, since a variable that every image sets ({@code PATH}, {@code
    * CI}) must not count as an opt-in.
    *
-   * @param names names of the product, used if the opt-out variable has another shape; the first
-   *     name that yields a variable wins
+   * @param names names of the product; if the opt-out variable lacks {@code TELEMETRY_OPTOUT}, the
+   * result is made from the first usable name
    */
   static String optInOf(String optOutVariable, String... names) {
     var variables = new ArrayList<String>(1);

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
  */
 public interface Products {
 
-  /** The life cycle state of a product in this process. */
   enum Activity {
     /** Nothing shows that the product is in use in this process. */
     NONE,
@@ -54,7 +53,10 @@ public interface Products {
     return false;
   }
 
-  /** Returns whether this process reports only because of the setting {@code unknown-servers}. */
+  /**
+   * Returns whether this process reports only because the setting {@code unknown-servers} allows
+   * servers that no profile recognizes.
+   */
   default boolean needsUnknownServers(ProfileHeader reporting) {
     return false;
   }

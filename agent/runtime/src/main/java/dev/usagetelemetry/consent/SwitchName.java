@@ -83,9 +83,9 @@ enum SwitchName {
   }
 
   /**
-   * Translates the value of a guessed variable into a value of the setting {@code optout}. If the
-   * name means "on", only a clear "off" value opts out, since {@code USAGE_TELEMETRY} may as well
-   * hold the path of the jar.
+   * Translates the value of a variable with a guessed name into a value of the setting {@code
+   * optout}. If the name means "off", the value stays as it is. Otherwise only a clear "off" value
+   * opts out, since {@code USAGE_TELEMETRY} may as well hold the path of the jar.
    */
   String asOptOut(String value) {
     return this == TURNS_OFF

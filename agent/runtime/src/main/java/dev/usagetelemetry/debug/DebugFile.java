@@ -14,14 +14,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of the errors that the agent hides from its host: the time, what the agent was doing, and
- * the stack traces. Exception messages are left out, since they hold names, paths and addresses.
- * The file helps to find a bug; attach it to a bug report.
+ * The log of the errors that the agent hides from the host application, for bug reports: the time,
+ * what the agent was doing, and the stack traces. Exception messages are left out, since they hold
+ * names, paths and addresses.
  *
- * <p>The agent stops writing at 1 MiB, so that an error that occurs a thousand times a second does
- * not fill the disk. It opens the file for each entry, so that the host holds no open file and you
- * can move it. A file with any other first line belongs to somebody else, and the agent leaves it
- * alone.
+ * <p>The agent stops writing at 1 MiB, so that a frequent error does not fill the disk. It opens
+ * the file for each entry, so that the file can be moved. It leaves a file alone that does not
+ * begin with its own first line.
  */
 public final class DebugFile {
 
@@ -47,9 +46,10 @@ public final class DebugFile {
   }
 
   /**
-   * Uses a file that need not exist yet, in a folder that must exist.
+   * Returns the debug log in this file, which need not exist yet.
    *
-   * @throws UnusableFile if the file holds something else, or is a standard stream of the host
+   * @throws UnusableFile if its folder does not exist, if it holds something else, or if the host
+   * application uses it, for example as a standard stream
    */
   public static DebugFile in(File file) throws UnusableFile {
     if (Presence.of(file.getAbsoluteFile()) != Presence.NOT_THERE) {

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An agent jar on the class path, which may be of another release. Because releases read each
- * other's jars through this class, the three files that it reads must keep their names and the
- * columns that it uses.
+ * An agent jar on the class path, which may be of another release. Since releases read each other's
+ * jars, {@code brand.properties}, {@code profiles.heads} and {@code profiles.index} must keep their
+ * names and the columns that are read here.
  */
 final class AgentJar {
 

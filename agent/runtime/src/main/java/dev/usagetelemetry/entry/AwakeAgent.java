@@ -3,9 +3,10 @@ package dev.usagetelemetry.entry;
 import java.lang.instrument.ClassFileTransformer;
 
 /**
- * The agent once it has read its settings, as {@link Dormant} calls it. As a transformer, it gets
- * the classes that profiles hook. The implementations are in the {@link IsolatedLoader}, which
- * shares this interface with them.
+ * The interface through which {@link Dormant}, the transformer that waits for a server, calls the
+ * rest of the agent once that is loaded. As a transformer, it instruments the classes that profiles
+ * hook. The implementations are in the {@link IsolatedLoader}, which shares this interface with
+ * them.
  */
 public interface AwakeAgent extends ClassFileTransformer {
 
@@ -32,8 +33,9 @@ public interface AwakeAgent extends ClassFileTransformer {
   void reportIfWorker(long startNanos);
 
   /**
-   * Notes that a vendor's branded jar is attached too. This copy of the agent then defines its
-   * dispatcher class under another name, and leaves the usual name to the branded copy.
+   * Notes that a vendor's branded agent jar is attached too. This copy of the agent then uses
+   * another name for its dispatcher (the class in {@code java.lang} that instrumented code calls),
+   * and leaves the usual name to the vendor's copy.
    */
   void standBy();
 
@@ -44,8 +46,8 @@ public interface AwakeAgent extends ClassFileTransformer {
   void giveWay();
 
   /**
-   * Returns the name of the dispatcher class that this copy of the agent has defined in {@code
-   * java.lang}, or the usual name if it has defined none.
+   * Returns the name of the dispatcher, the class in {@code java.lang} that this copy's
+   * instrumented code calls; the usual name if it has defined none.
    */
   String dispatcherName();
 }

@@ -10,9 +10,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Loads and starts the agent. Runs privileged, because the host's code is on the stack when it
- * loads a class. The class loader was created before a server could forbid it, and this class may
- * read its own jar.
+ * Loads and starts the main part of the agent. Runs privileged, since it is called during class
+ * loading, with the host application's code on the stack.
  */
 final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
 
@@ -41,8 +40,8 @@ final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
   }
 
   /**
-   * Starts the agent, to which {@link Dormant} passes loaded classes from now on. Returns null if
-   * the agent stays off.
+   * Starts the agent and returns it; null if it stays off. Prints any failure instead of throwing
+   * it.
    */
   AwakeAgent start() {
     try {

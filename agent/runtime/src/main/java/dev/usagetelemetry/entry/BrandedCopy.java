@@ -7,12 +7,11 @@ import java.net.URLClassLoader;
 import java.util.Set;
 
 /**
- * The agent of a vendor's jar that was attached after a plain one.
+ * Runs the agent of a vendor's branded jar that was attached after an unbranded one.
  *
- * <p>The JVM takes {@link Premain} from the first jar for every option, so the vendor's jar would
- * never run. This class loads that jar's own {@code Premain} in a class loader of its own, and
- * calls it as the JVM would. So the jar may be of any release, and sends what its documents
- * describe.
+ * <p>The JVM takes {@link Premain} from the first jar for every {@code -javaagent} option, so the
+ * vendor's jar would never run. This class loads that jar's own {@code Premain} in a separate class
+ * loader, and calls it as the JVM would. So the jar may be of any release.
  */
 final class BrandedCopy {
 
@@ -51,8 +50,8 @@ final class BrandedCopy {
   }
 
   /**
-   * Returns whether loading this class shows that the vendor's product runs in this JVM, so that
-   * the branded jar reports instead of the plain jar.
+   * Returns whether the vendor's branded jar takes over from the unbranded jar when this class is
+   * loaded: it is a hooked class of the vendor's product, or the jar is branded for every server.
    */
   boolean claims(String internalName) {
     return productClasses == null || productClasses.contains(internalName);

@@ -20,28 +20,19 @@ import java.util.function.BiPredicate;
  * Waits for a server: a transformer that looks up the name of each class that the JVM loads. In a
  * JVM that is not a server, the agent does nothing else.
  *
- * <p>In every JVM that has the agent attached, this class:
+ * <p>In premain, it copies the system properties that are settings, since those set later may only
+ * restrict the agent, and creates the {@link IsolatedLoader}, which a SecurityManager may forbid
+ * later. It also checks the classes that are already loaded, as with an AOT cache or a dynamic
+ * attach.
  *
- * <ol>
- *   <li>copies the system properties that are settings, without parsing them, since properties that
- *       a server sets later may only restrict the agent. Only three settings change what counts as
- *       a server: {@code profiles}, {@code product} and {@code config}.
- *   <li>puts the names of the hooked classes, a constant that the build writes, into a set.
- *   <li>creates the {@link IsolatedLoader}, which opens no file yet. A server may install a
- *       SecurityManager that would forbid this later.
- *   <li>registers itself, then checks once which classes are already loaded: AOT caches of JDK 24
- *       and newer link classes before premain, and a dynamic attach comes late.
- * </ol>
- *
- * <p>The agent wakes up on the current thread when a hooked class is loaded, or at once if one of
- * the three settings is set or this is a second copy of the agent. From then on this transformer
- * passes hooked classes to the {@link AwakeAgent}. It stays registered with the JVM, so that no
- * class is missed during the handover.
+ * <p>It starts the rest of the agent on the current thread when a hooked class is loaded, or at
+ * once if {@code profiles}, {@code product} or {@code config} is set or this is a second copy of
+ * the agent. It then stays registered, so that no class is missed, and passes hooked classes to the
+ * {@link AwakeAgent}.
  *
  * <p>The JDK's server socket classes count as hooked if {@code unknown-servers} is set, or if a
- * distribution's defaults file exists and might set it. A JVM that never listens thus pays nothing
- * for that setting. A worker (a service without a port) is recognized only by its age, so with
- * {@code unknown-servers} this class also starts a {@link WorkerTimer}.
+ * distribution's defaults file might set it. With that setting, a {@link WorkerTimer} also detects
+ * a service without a port.
  *
  * <p>contributing/performance.md has what this costs, and contributing/decisions/0001 why it is
  * built this way.
@@ -66,7 +57,8 @@ final class Dormant implements ClassFileTransformer {
   private final long startNanos = System.nanoTime();
 
   /**
-   * The internal names of the classes that wake the agent; null if the agent must see every class.
+   * The internal names of the classes whose loading starts the agent; null if the agent starts at
+   * once and must see every class.
    */
   private final Set<String> names;
 
@@ -116,11 +108,11 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Registers the transformer. Wakes the agent at once if a setting, an earlier copy of the agent
-   * or an already loaded class requires it.
+   * Registers the transformer that waits for a server. Starts the rest of the agent at once if a
+   * setting, an earlier copy of the agent or an already loaded class requires it.
    *
    * @param allArguments the arguments of each copy of the agent so far. A mistake in this copy's
-   *     arguments keeps all copies off, so it has to be found before another copy sees a server
+   * arguments keeps all copies off, so it has to be found before another copy sees a server
    */
   static Dormant watch(
       String arguments, Instrumentation instrumentation, List<String> allArguments) {
@@ -132,8 +124,8 @@ final class Dormant implements ClassFileTransformer {
       if (agent != null) {
         agent.retransformLoadedClasses();
       }
-      // Ask the agent, which has parsed all settings by now, including those in a configuration
-      // file.
+      // Ask the agent whether to watch for a service without a port: it has parsed all settings by
+      // now, including a configuration file.
       awaitsWorker = agent != null && agent.countsWorkers();
     }
     if (awaitsWorker) {
@@ -164,12 +156,14 @@ final class Dormant implements ClassFileTransformer {
     }
   }
 
-  /** Returns the agent, or null if it has not been woken yet or stays off. */
+  /**
+   * Returns the running agent; null if it has not started yet, stays off, or has yielded to a
+   * vendor's jar.
+   */
   AwakeAgent agentIfAwake() {
     return agent;
   }
 
-  /** Returns the agent arguments of this copy, or an empty string if there are none. */
   String arguments() {
     return arguments == null ? "" : arguments;
   }
@@ -180,8 +174,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns the agent if it is awake, or wakes it if a policy labels this process as a service.
-   * Otherwise returns null, and the agent stays asleep and silent.
+   * Returns the agent, after starting it if this process counts as a worker (a service without a
+   * port, which a policy labels). Returns null if the agent is not started or stays off.
    */
   @SuppressWarnings("unchecked") // Workers implements exactly this type.
   AwakeAgent wakeUpIfWorker() throws ReflectiveOperationException {
@@ -197,8 +191,8 @@ final class Dormant implements ClassFileTransformer {
 
   /**
    * Returns whether these {@code key=value} lines might turn {@code unknown-servers} on. The guess
-   * only decides whether to start the worker timer; the settings are parsed properly when the timer
-   * fires.
+   * only decides whether to start the timer that detects a service without a port; the settings are
+   * parsed properly when it fires.
    */
   private static boolean mayTurnOnUnknownServers(String lines) {
     for (String line : lines.split("\n", -1)) {
@@ -213,8 +207,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether a value contains a word that {@link Typed#saysYes} accepts, without loading
-   * that class.
+   * Returns whether a value contains "true", "1", "yes" or "on" anywhere: a rough test that avoids
+   * loading {@link Typed}.
    */
   private static boolean mayBeYes(String value) {
     String lower = value == null ? "" : value.toLowerCase(Locale.ROOT);
@@ -258,8 +252,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether a setting, the operator's or one built into a vendor's jar, changes what counts
-   * as a server. The built-in list of hooked classes is then not enough.
+   * Returns whether a setting, the operator's or one built into a vendor's jar, may change what
+   * counts as a server, so that the built-in list of hooked classes is not enough.
    */
   private boolean hasServerSetting() {
     return isSet(System.getenv("USAGE_TELEMETRY_PROFILES"))
@@ -336,8 +330,9 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether loading this class shows that a known product is about to open a server socket.
-   * The product may be of a version whose start no hook detects, which the agent has to log.
+   * Returns whether this is the JDK's server socket channel, and the agent already runs or the main
+   * class is a known product's. The agent can then log that a product listens whose start no hook
+   * has detected.
    */
   private boolean productListens(String internalName) {
     if (!internalName.equals(SERVER_CHANNEL)) {
@@ -354,8 +349,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Starts the agent on the first call. Returns null while the agent's own classes are still
-   * loading, and if the agent stays off.
+   * Starts the agent on the first call, and returns it. Returns null during that start, if loading
+   * a class leads back here, and if the agent stays off.
    */
   private synchronized AwakeAgent wakeUp() {
     if (!woken) {

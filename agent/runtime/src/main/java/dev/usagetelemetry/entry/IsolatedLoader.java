@@ -12,21 +12,18 @@ import java.util.Collections;
 import java.util.Enumeration;
 
 /**
- * The agent's class loader. It loads everything outside this package, so that the agent's classes
- * and libraries never mix with the host's.
+ * The agent's class loader, which loads everything outside this package, so that the agent's
+ * classes and libraries never mix with the host application's.
  *
- * <p>How it hides them: the agent jar is on the host's class path, where the host could find any
- * class in it. So all classes except those of {@code entry} are stored below {@code agent/},
- * grouped by folder into {@link Pack}s. Libraries keep their package names; nothing is relocated.
+ * <p>The agent jar is on the host's class path, so these classes are hidden in {@link Pack}s below
+ * {@code agent/}. Nothing is relocated.
  *
- * <p>How it shields them: it is child-first, and takes only the JDK's own classes, {@link Typed}
- * and {@link AwakeAgent} from above. Its parent is the bootstrap loader. It asks the platform
- * loader only for names in JDK packages, and accepts only classes that a JDK loader defined. A
- * parent alone does not isolate: the platform loader delegates the packages of named modules to the
- * application's loader, so on a module path the agent would get the host's Jackson.
+ * <p>It takes only the JDK's own classes, {@link Typed} and {@link AwakeAgent} from other loaders.
+ * Having the platform loader as its parent would not isolate it: that loader delegates named
+ * modules to the application's loader, so on a module path the agent would get the host's Jackson.
  *
- * <p>Under a SecurityManager (OpenSearch 2 installs one after premain) the agent's classes need
- * their own permissions: their protection domain has all of them, and callbacks run privileged.
+ * <p>Its classes have all permissions, since a server such as OpenSearch 2 installs a
+ * SecurityManager after premain.
  */
 final class IsolatedLoader extends ClassLoader {
 

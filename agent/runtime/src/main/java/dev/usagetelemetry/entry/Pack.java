@@ -17,8 +17,8 @@ import java.util.Map;
 public final class Pack {
 
   /**
-   * The name of the pack with the classes that load while a server starts. The files in this pack
-   * are named by their full path.
+   * The name of the pack (a jar entry with many files) that holds the classes needed while a server
+   * starts, each under its full path.
    */
   public static final String STARTUP = "start";
 
@@ -30,8 +30,8 @@ public final class Pack {
   private static final int LEVELS = 3;
 
   /**
-   * Folders that each form a single pack, because their classes are needed all at once, or only by
-   * commands or old JVMs.
+   * Folders whose files all go into one jar entry, because their classes are needed all at once, or
+   * only by commands or old JVMs.
    */
   private static final String[] SINGLE_PACK_FOLDERS = {
     "com/", "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
@@ -82,8 +82,9 @@ public final class Pack {
   }
 
   /**
-   * Returns the index of the slash that divides a path into the folder of its pack and the file's
-   * name in that pack; negative if the file is in no folder.
+   * Returns the index of the slash that divides a path into the folder whose pack (a jar entry with
+   * many files) holds the file, and the file's name in that pack; negative if the path has no
+   * folder.
    */
   public static int endOfFolder(String path) {
     for (String library : SINGLE_PACK_FOLDERS) {
@@ -99,7 +100,9 @@ public final class Pack {
     return end;
   }
 
-  /** Returns the name of the jar entry that holds the pack of a folder, or the startup pack. */
+  /**
+   * Returns the name of the jar entry that bundles the files of a folder, or of {@link #STARTUP}.
+   */
   public static String entryOf(String folder) {
     return "agent/".concat(folder.replace('/', '.')).concat(".pack");
   }

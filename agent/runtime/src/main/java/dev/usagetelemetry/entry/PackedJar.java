@@ -14,11 +14,12 @@ import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 
 /**
- * Reads the files below {@code agent/} in the agent's jar, most of them from a {@link Pack}.
+ * Reads the files below {@code agent/} in the agent's jar, most of them from a {@link Pack} (a jar
+ * entry with many files).
  *
  * <p>The first request opens the jar, without signature verification, which is slow before the JIT
- * compiler has started. The jar stays open, so that a package upgrade can replace the file. If an
- * upgrade replaces it earlier, the new agent starts, or none.
+ * compiler has started. The jar stays open, so that a package upgrade can safely replace the file
+ * afterward.
  */
 final class PackedJar {
 
@@ -53,11 +54,13 @@ final class PackedJar {
   }
 
   /**
-   * Reads a file from its pack, or returns null. Looks in the startup pack first, whose classes are
-   * missing from the packs of their folders.
+   * Reads a file from the pack (a jar entry with many files) that holds it, or returns null. Looks
+   * first in the pack of classes needed at startup, which are not in the packs of their folders. An
+   * old JVM gets a class's Java 8 copy if there is one.
    */
   byte[] readPacked(String name) throws IOException {
-    // Each class in the startup pack has a Java 8 copy, so no JVM inflates both startup packs.
+    // The classes needed at startup are bundled twice, for Java 8 and for Java 17. A JVM inflates
+    // only one of the bundles.
     byte[] file = fromPack(isOldJvm ? Pack.LOWERED_STARTUP : Pack.STARTUP, name);
     if (file == null && isOldJvm && name.endsWith(".classdata")) {
       file = fromItsFolder(Pack.LOWERED.concat(name));

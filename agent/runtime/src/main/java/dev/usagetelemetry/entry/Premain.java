@@ -37,8 +37,8 @@ public final class Premain {
 
   /**
    * The class whose existence shows that a copy of the agent has seen a server in this JVM. A
-   * static flag would exist once for each class loader, whereas there is only one boot loader. Two
-   * dormant copies are harmless: the second to see the server finds this class and stays off.
+   * static flag would exist once for each class loader, whereas there is only one boot loader. Of
+   * two copies that wait for a server, the second to see it finds this class and stays off.
    */
   private static final String DISPATCHER = "java.lang.UsageTelemetryDispatcher";
 
@@ -59,7 +59,10 @@ public final class Premain {
   /** The copies of the agent that have begun to wait for a server. */
   private static final List<Dormant> WATCHING = new CopyOnWriteArrayList<>();
 
-  /** Null unless a second {@code -javaagent} option has found more than one jar of the agent. */
+  /**
+   * Coordinates several jars of the agent in one JVM; null until a second {@code -javaagent} option
+   * finds more than one.
+   */
   private static volatile SeveralJars severalJars;
 
   private Premain() {}
@@ -73,9 +76,9 @@ public final class Premain {
   }
 
   /**
-   * Handles a {@code -javaagent} option after the first. Returns false if the option needs a second
-   * copy of this jar's code. A repeated option counts as one copy: a container image names the jar
-   * in two environment variables, since a pod may replace either.
+   * Handles a {@code -javaagent} option after the first. Returns true if nothing is left to do, and
+   * false if the caller must start another copy of the agent. A repeated option counts as one copy:
+   * a container image names the jar in two environment variables, since a pod may replace either.
    */
   private static boolean joinsEarlierCopy(String arguments, Instrumentation instrumentation) {
     try {
@@ -106,8 +109,8 @@ public final class Premain {
       if (severalJars != null && severalJars.passToBrandedCopy(text)) {
         return;
       }
-      // Check for a command's question here, since the class Question cannot be loaded if somebody
-      // has overwritten the jar.
+      // Arguments that begin with "?" come from a command such as status. Test that here, since the
+      // class Question cannot be loaded if somebody has overwritten the jar.
       if (text.startsWith("?")) {
         Question.answer(text, ALL_ARGUMENTS, WATCHING);
       } else {
@@ -149,8 +152,8 @@ public final class Premain {
   }
 
   /**
-   * Returns whether the host application is sandboxed in a way that would log a warning for each
-   * thread, file and connection of the agent.
+   * Returns whether a system property shows that the host application has a sandbox that denies
+   * agents their threads, files and connections.
    */
   private static boolean isSandboxed() {
     for (String property : HookedClasses.SANDBOXES.split(",", -1)) {

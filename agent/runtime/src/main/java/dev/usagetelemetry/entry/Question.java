@@ -11,12 +11,9 @@ import java.util.function.BiFunction;
 
 /**
  * Answers a question that the command line asks by attaching to a JVM with arguments such as {@code
- * ?preview:FILE}. The answer goes into the file, which the command line has created so that only
- * its user can read it. A running agent writes the answer itself, since a SecurityManager may
- * forbid this class to write. If no agent can answer, this class does, but only into an empty file
- * that is not a link and has the name that the command line uses.
- *
- * <p>A question never starts the agent.
+ * ?preview:FILE}, without starting the agent. A running agent writes the answer file itself, since
+ * a SecurityManager may forbid this class to. Otherwise this class does, but only if the file is
+ * empty, is no link, and is named as the command line names it.
  */
 final class Question {
 
@@ -51,8 +48,8 @@ final class Question {
         && Premain.isSwitchedOff(System.getenv(Premain.DISABLED))) {
       RefusalReasons.add(Premain.DISABLED + " switches it off");
     }
-    // A copy of the agent that stays off may have defined the dispatcher, which then writes no
-    // answer.
+    // Answer here if no agent runs, or if a copy stays off: that copy may have received the
+    // question above, but writes no answer.
     if (!isAwake || RefusalReasons.hasAny()) {
       File file = new File(arguments.substring(arguments.indexOf(':') + 1));
       if (isMadeForAnAnswer(file)) {
@@ -68,8 +65,9 @@ final class Question {
   }
 
   /**
-   * Returns the dispatcher class of the agent copies that run this jar's code. It is found through
-   * this class's loader, since using the boot loader directly needs a permission.
+   * Returns the dispatcher: the class in {@code java.lang} through which the running agent is
+   * reached. It is found through this class's loader, since using the boot loader directly needs a
+   * permission.
    */
   private static Class<?> dispatcher(List<Dormant> watching) throws ClassNotFoundException {
     for (Dormant copy : watching) {

@@ -71,7 +71,8 @@ final class SeveralJars {
       throws IOException, ReflectiveOperationException {
     AgentJar jar = nextJar();
     boolean isBranded = jar != null && jar.isBranded();
-    // A plain jar after a branded jar starts no agent. The branded jar's agent reads its arguments.
+    // An unbranded jar after a vendor's branded jar starts no agent, but the vendor's agent still
+    // reads its arguments for opt-outs.
     boolean isPlainAfterBranded = jar != null && !isBranded && isFirstJarBranded;
     if (jar == null && allArguments.contains(arguments)) {
       // A repeated option: a container image names its jar in two variables, since a pod may

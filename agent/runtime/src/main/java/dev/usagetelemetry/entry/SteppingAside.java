@@ -27,14 +27,16 @@ enum SteppingAside {
           + Premain.DISABLED
           + "=true silences this line."),
 
-  /** A second copy of the agent stays off, so that the server is not reported twice. */
   ATTACHED_ALREADY(
       "Usage telemetry is already attached to this JVM: this second copy stays off."
           + " Remove one -javaagent option, or set "
           + Premain.DISABLED
           + "=true to disable both."),
 
-  /** Like {@link #ATTACHED_ALREADY}, for a second copy that a program attached at run time. */
+  /**
+   * The line for a second copy of the agent if a program has attached one of the copies at run
+   * time.
+   */
   LOADED_ALREADY(
       "Usage telemetry is already attached to this JVM: this second copy stays off."
           + " A program has loaded it at run time, and a JVM can have only one."),

@@ -27,8 +27,8 @@ public final class Typed {
   }
 
   /**
-   * Returns whether a value clearly means false. An empty value does not, since somebody has set
-   * the variable.
+   * Returns whether a value is false, 0, no or off, ignoring case, blanks and quotes. An empty
+   * value is not, since somebody has set the variable.
    */
   public static boolean saysNo(String value) {
     String word = word(value);

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.entry;
 
 /**
- * Waits until the process is old enough to be a worker: a service without a port, which no class
- * reveals. Only a JVM with {@code unknown-servers} loads this class and starts its thread.
+ * Waits a minute, then starts reporting if this process is a worker: a service without a port,
+ * which no loaded class reveals. Used only if the setting {@code unknown-servers} may be on.
  */
 final class WorkerTimer implements Runnable {
 
@@ -36,8 +36,8 @@ final class WorkerTimer implements Runnable {
     try {
       timer.start();
     } catch (OutOfMemoryError noThread) {
-      // Without the timer only workers go unreported. Servers are still recognized by their
-      // classes.
+      // Without the timer, only services without a port go unreported. Servers are still recognized
+      // by their classes.
     }
   }
 

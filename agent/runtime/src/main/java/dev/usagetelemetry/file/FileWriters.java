@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether any local user could have written a file. It uses {@code java.nio.file}, so it
+ * Checks whether a file is writable by arbitrary local users. It uses {@code java.nio.file}, so it
  * must not run before the server has started.
  */
 public final class FileWriters {
@@ -34,8 +34,8 @@ public final class FileWriters {
   private FileWriters() {}
 
   /**
-   * Returns whether any local user could have written or replaced the file. Also true if that
-   * cannot be found out.
+   * Returns whether arbitrary local users could have written or replaced the file; on Windows,
+   * anybody but the administrators. Also true if that cannot be found out.
    */
   public static boolean isWritableByAnybody(File file) {
     try {
@@ -49,16 +49,17 @@ public final class FileWriters {
   }
 
   /**
-   * Returns whether any user can replace the file. Both the path and its link target are checked,
-   * since whoever can replace a link can point it elsewhere.
+   * Returns whether arbitrary local users can write or replace the file. Checks both the path and
+   * its link target, since whoever can replace a link can point it elsewhere.
    */
   static boolean isOpenOnUnix(Path file, Mounts mounts) throws IOException {
     return isReplaceable(file, mounts) || isReplaceable(file.toRealPath(), mounts);
   }
 
   /**
-   * Returns whether any user can write the file, or replace it through a parent folder. In a sticky
-   * folder such as /tmp, everybody may create a file, but only its owner may replace it.
+   * Returns whether arbitrary local users can write the file, or replace it through a parent
+   * folder. In a sticky folder such as /tmp only the owner may replace a file, so it is safe there
+   * if root or this process's user owns it.
    */
   private static boolean isReplaceable(Path file, Mounts mounts) throws IOException {
     // A world-writable file is unsafe even on a read-only mount, since it can be changed from

@@ -20,7 +20,6 @@ public final class Mounts {
    */
   private record Mount(String device, Path root, Path point, boolean isReadOnly) {}
 
-  /** The mounts, in the order in which they were mounted. */
   private final List<Mount> mounts = new ArrayList<>();
 
   /** Reads a table in the format of proc_pid_mountinfo(5). */
@@ -66,7 +65,10 @@ public final class Mounts {
     return mountOf(real).filter(Mount::isReadOnly).isPresent();
   }
 
-  /** Identifies the file system of a path that has no links; empty if no mount is above it. */
+  /**
+   * Returns the device number of the file system that holds a path without symbolic links; empty if
+   * no mount contains the path.
+   */
   public Optional<String> deviceOf(Path real) {
     return mountOf(real).map(Mount::device);
   }

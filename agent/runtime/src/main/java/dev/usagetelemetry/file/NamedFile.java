@@ -11,22 +11,19 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Reads a regular file that a setting names: all of it up to a maximum size, or its beginning.
- * Anything else is an {@link UnusableFile}: a pipe or a device, which can block a reader forever, a
- * folder, a dangling link, a file that is too long, one that this user may not read, and one that
- * changes while it is read.
+ * Anything else is an {@link UnusableFile}, such as a folder, a file that is too long or
+ * unreadable, or a pipe or a device, which can block a reader forever.
  *
- * <p>It opens only regular files, since opening a named pipe waits for the other end. Between the
- * check and the opening, somebody with write access to the folder could still replace the file with
- * a pipe: {@code java.io} cannot open without waiting. But they could also write anything into the
- * file.
+ * <p>Somebody could still replace the file with a pipe between the check and the opening, but they
+ * could also write anything into it.
  *
- * <p>It uses {@code java.io} and few classes, because it may run in premain.
+ * <p>Uses {@code java.io} and few classes, because it may run in premain.
  */
 public final class NamedFile {
 
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
-  /** The error text for a path that fails {@link #canBeNamed}. */
+  /** The error text for a path with characters that the process's locale cannot encode. */
   public static final String NO_LOCALE =
       "has characters in its path that the locale of this process lacks; set LANG=C.UTF-8";
 

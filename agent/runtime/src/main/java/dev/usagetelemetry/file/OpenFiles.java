@@ -39,8 +39,8 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns whether this process writes to a file or has locked it. True if the open files cannot
-   * be read, and false on systems that do not list them.
+   * Returns whether this process has a file open for writing, or has locked it. True if the list of
+   * open files cannot be read, and false on systems that have no such list.
    *
    * <p>A broker has thousands of open files, so call this only for a file that may be the host
    * application's.

@@ -3,14 +3,12 @@ package dev.usagetelemetry.file;
 import java.io.File;
 
 /**
- * Whether a path exists. That it does not exist has to be proven: a reader that mistakes "cannot be
- * seen" for "is not there" ignores a policy that it has no permission to see.
+ * Whether a path exists. Absence has to be proven, or the agent would ignore a policy file that it
+ * merely has no permission to see.
  *
- * <p>Uses only {@code java.io}, since {@code java.nio.file} in premain would fix the file system
- * provider before the server can. {@link File#exists} follows links and answers "no" to every
- * failure: no permission, a dangling link, a loop of links, a parent that is a file. So after a
- * "no", this class goes up to the nearest parent that is a folder. Nothing is there only if that
- * folder can be searched and listed, and does not contain the next name of the path.
+ * <p>{@link File#exists} returns false for every failure, so a path counts as absent only if its
+ * nearest existing folder can be listed and lacks the next name. Uses only {@code java.io}, since
+ * {@code java.nio.file} in premain would fix the file system provider before the server can.
  */
 public enum Presence {
   THERE("exists"),
@@ -19,8 +17,8 @@ public enum Presence {
    */
   NOT_THERE("does not exist"),
   /**
-   * The name exists but leads to nothing that this user can see: {@code java.io} follows a link and
-   * does not say where it ends.
+   * The path or one of its parents is a name that leads to nothing this user can reach: a broken
+   * link, a link into a closed folder, or a file in place of a folder.
    */
   LEADS_NOWHERE(
       "is a broken link or one that this user cannot follow,"

@@ -11,10 +11,11 @@ import java.util.Set;
  *
  * <p>The JVM decodes it with its default charset (JDK 17) or the platform's (18 and newer). With
  * {@code -Dfile.encoding=UTF-16} on JDK 17 each variable is garbled: the opt-out variable is set,
- * but cannot be found. So if the charset does not preserve ASCII, or no name in the environment is
- * ASCII, that counts as an opt-out.
+ * but cannot be found. So it counts as an opt-out if the charset does not preserve ASCII, or if
+ * there are variables and none has an ASCII name.
  *
- * @param entries as the system stores them, each after a zero byte; empty if it does not show them
+ * @param entries the raw {@code NAME=value} entries, each after a zero byte; empty if the system
+ * does not show them
  */
 public record ProcessEnvironment(Charset charset, Set<String> names, String entries) {
 
@@ -37,8 +38,8 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
   }
 
   /**
-   * Returns whether a variable is set twice, with different values. The JVM sees the first and a
-   * shell the last, so nobody can know which one was meant.
+   * Returns whether the environment has a variable more than once, with different first and last
+   * values. The JVM sees the first and a shell the last, so nobody can know which was meant.
    */
   public boolean hasConflictingValues(String name) {
     var entry = '\0' + name + '=';

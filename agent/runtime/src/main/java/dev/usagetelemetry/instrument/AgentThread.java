@@ -5,12 +5,10 @@ import dev.usagetelemetry.java8.InheritedLocals;
 import java.security.PrivilegedAction;
 
 /**
- * A thread of the agent in the host's JVM. It is a daemon, so that it never keeps the JVM alive,
- * has a low priority, and inherits nothing from the server thread that starts it. It would hold an
- * inherited context class loader or thread local as long as it lives, and the owner of an inherited
- * thread group may wait for all threads in it, as Maven's {@code exec:java} does. Up to JDK 23, a
- * thread also keeps the protection domains of all callers on the stack that created it, and through
- * these their class loaders, so it is created without them.
+ * A daemon thread of the agent, with low priority. It inherits nothing from the server thread that
+ * creates it. A context class loader, a thread local or (up to JDK 23) the callers' protection
+ * domains would keep the server's class loaders alive, and the owner of a thread group may wait for
+ * all its threads, as Maven's {@code exec:java} does.
  */
 public final class AgentThread extends Thread implements Thread.UncaughtExceptionHandler {
 

@@ -6,9 +6,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for a future that a method of the host has returned. This needs no extra thread: the host's
- * thread fires the signal when it completes the future. Until then, the agent holds the host's
- * objects weakly.
+ * Fires a hook when a future that the hooked method has returned completes normally. This needs no
+ * extra thread: the thread that completes the future does it. Until then, the agent holds the host
+ * application's objects weakly.
  *
  * <p>Works only with the JDK's {@code CompletableFuture}. Other futures have their own methods,
  * which may do anything.
@@ -31,12 +31,13 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
   }
 
   /**
-   * Makes a signal fire when a future completes normally.
+   * Makes a hook fire when {@code returned} completes normally; does nothing unless that is a
+   * {@code CompletableFuture}.
    *
    * @param captured the object that the hook captured; if that is the future itself, the future's
-   *     value is captured instead
-   * @param last the completion that the signal has waited for so far; null at first
-   * @return the completion that the signal waits for now
+   * value is captured instead
+   * @param last the callback that the previous call returned; null at first
+   * @return the new callback, or {@code last} if none was added
    */
   static @Nullable Completion fireWhenComplete(
       @Nullable Object returned,

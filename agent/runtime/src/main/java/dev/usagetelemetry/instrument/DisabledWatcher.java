@@ -11,12 +11,11 @@ import org.jspecify.annotations.Nullable;
  * off and keeps every other copy in this JVM off, since the mistyped argument may have been an
  * opt-out. It instruments nothing.
  *
- * <p>When the server loads a hooked class, this transformer defines the dispatcher class, which
- * makes all other copies stay off. It always runs first: the JVM calls transformers that cannot
- * retransform before those that can, such as another copy's watcher. A copy that was active
+ * <p>When the server loads a hooked class, this transformer defines the dispatcher class in {@code
+ * java.lang}, which tells other copies that one is already active. It gets there first, since the
+ * JVM calls transformers that cannot retransform before those that can. A copy that was active
  * earlier, or that knows a server which this copy does not, reads the arguments of all copies
- * before it sends, and so sends nothing ({@code settings.Statements}). If the mistake is found only
- * when a hooked class is loaded, {@code Dormant} passes that class to this transformer.
+ * before it sends, and so sends nothing ({@code settings.Statements}).
  */
 public final class DisabledWatcher implements AwakeAgent {
 
@@ -52,7 +51,7 @@ public final class DisabledWatcher implements AwakeAgent {
       try {
         Privileged.perform(this::mark);
       } catch (Throwable undefined) {
-        // This copy of the agent stays off even if the dispatcher could not be defined.
+        // Ignore the failure to block other copies of the agent: this copy stays off anyway.
       }
     }
     return null;
@@ -72,7 +71,10 @@ public final class DisabledWatcher implements AwakeAgent {
   @Override
   public void standBy() {}
 
-  /** Does nothing: a vendor's branded copy of the agent must stay off too. */
+  /**
+   * Does nothing: this copy's invalid arguments must keep a vendor's branded copy of the agent off
+   * too.
+   */
   @Override
   public void giveWay() {}
 
@@ -100,7 +102,7 @@ public final class DisabledWatcher implements AwakeAgent {
             DispatcherBridge.CLASS_NAME, instrumentation, new SignalReceiver() {});
       }
     } catch (Exception undefined) {
-      // This copy of the agent stays off even if the dispatcher could not be defined.
+      // Ignore the failure to block other copies of the agent: this copy stays off anyway.
     }
   }
 }

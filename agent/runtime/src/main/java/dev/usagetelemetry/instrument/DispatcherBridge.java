@@ -14,15 +14,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the dispatcher, which woven code calls, in {@code java.lang}, and handles its calls.
+ * Defines the dispatcher, the class in {@code java.lang} that instrumented code calls with a hook's
+ * number, and handles its calls.
  *
- * <p>Three steps, which leave no trace in the host: open {@code java.lang} to the unnamed module of
- * the isolated loader only, define one class there with a private lookup, and give it this object.
- * This needs no jar on the boot path (which would discard archived classes and print a line), no
- * Unsafe and no system property.
- *
- * <p>The dispatcher then passes on each signal of woven code, with the number that the hook got
- * when its class was woven.
+ * <p>It opens {@code java.lang} to the agent alone and defines the class with a private lookup.
+ * This needs no jar on the boot path, which would discard archived classes and print a line.
  */
 public final class DispatcherBridge
     implements Function<Hook, Integer>, BiConsumer<Integer, Object[]>, Consumer<String> {
@@ -31,9 +27,9 @@ public final class DispatcherBridge
   static final String INTERNAL_NAME = "java/lang/UsageTelemetryDispatcher";
 
   /**
-   * The name that a plain agent jar gives its dispatcher class if a vendor's branded jar may need
-   * the usual name. Both names have the same length, so that one can replace the other in the class
-   * file.
+   * The name that an unbranded agent jar gives its dispatcher (the class that instrumented code
+   * calls) if a vendor's branded jar may need the usual name. Both names have the same length, so
+   * that one can replace the other in the class file.
    */
   static final String FALLBACK_CLASS_NAME = "java.lang.UsageTelemetryOfPlainJar";
 
@@ -44,7 +40,10 @@ public final class DispatcherBridge
 
   private final SignalReceiver receiver;
 
-  /** The dispatcher in {@code java.lang}, as the receiver of each new array of counters. */
+  /**
+   * Passes a new array of counters to the dispatcher, the class in {@code java.lang} that
+   * instrumented code calls.
+   */
   private final Consumer<BiConsumer<?, ?>[]> dispatcher;
 
   /** The counter of each hook, indexed by the hook's number; null for hooks that do not count. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes to instrument, with their hooks. Filled when the agent wakes up, and only read after
+ * The classes to instrument, with their hooks. Filled when the agent starts, and only read after
  * that; {@link #lines} is one {@link HashMap#get}.
  */
 public final class HookIndex {
@@ -24,8 +24,8 @@ public final class HookIndex {
   private final Map<String, String> linesByInternalName = new HashMap<>();
 
   /**
-   * The hooks of the profile {@link #UNKNOWN_SERVER}, by class name. They are in the JDK's server
-   * socket classes, so they are woven only on demand.
+   * The hooks that detect a server without a profile, by class name. They are in the JDK's server
+   * socket classes, so they are placed only if needed.
    */
   private final Map<String, String> listeners = new HashMap<>(4);
 
@@ -56,7 +56,10 @@ public final class HookIndex {
     to.put(name, already == null ? line : already + '\n' + line);
   }
 
-  /** Removes a built-in profile, because the operator's profile with the same id replaces it. */
+  /**
+   * Removes the hooks of a built-in profile that an operator's profile with the same id replaces.
+   * Hooks that capture an application's configuration stay, so that no opt-out is missed.
+   */
   public void dropProfile(String id) {
     var all = new ArrayList<String>();
     for (var lines : linesByInternalName.values()) {
@@ -83,7 +86,6 @@ public final class HookIndex {
     return listeners.get(internalName);
   }
 
-  /** Returns the hooks of a profile that signal the start of its server. */
   public List<Hook> startsOf(String profile) {
     var starts = new ArrayList<Hook>();
     for (var lines : linesByInternalName.values()) {

@@ -43,8 +43,7 @@ public final class HookLineWriter {
 
   /**
    * Returns the internal names of the classes that these index lines hook, without the JDK's server
-   * socket classes. Each name appears once, after a blank; a single blank means no names. {@code
-   * entry.Dormant} looks up each loaded class in this list.
+   * socket classes. Each name appears once, after a blank; a single blank means no names.
    */
   public static String classNames(Collection<String> lines) {
     var names = new LinkedHashSet<String>();

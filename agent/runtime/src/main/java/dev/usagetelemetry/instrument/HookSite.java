@@ -11,7 +11,8 @@ public final class HookSite {
   private HookSite() {}
 
   /**
-   * Returns whether the hook's method exists, by weaving the class file as a trial. Loads no class.
+   * Returns whether the hook can be placed in its class, by instrumenting the class file as a
+   * trial. Loads no class of the server.
    *
    * @param loader the server's class loader; null for the boot loader
    */

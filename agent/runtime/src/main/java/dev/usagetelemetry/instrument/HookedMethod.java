@@ -8,11 +8,12 @@ import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the call of the dispatcher for one hook to one method.
+ * Instruments one method for one hook, with a call of the dispatcher (the agent's class in {@code
+ * java.lang}).
  *
- * <p>At the chosen point, the woven code pushes the captured value as an {@code Object} (and, for a
- * hook with a condition, the tested value as a second one), its own class and the number of the
- * hook, and calls the dispatcher, which returns nothing. After that, the stack is as before.
+ * <p>At the method's entry or exits, the added code pushes the captured value, the tested value if
+ * there is a condition, its own class unless the hook only counts, and the number of the hook.
+ * After the call, the stack is as before.
  *
  * <p>This is a plain call, since an {@code invokedynamic} would cost each server nine JDK classes
  * (contributing/decisions/0003).
@@ -31,8 +32,8 @@ final class HookedMethod extends MethodVisitor {
   private final int number;
 
   /**
-   * Null unless the method is a Kotlin coroutine, whose logical entry and exit lie inside its state
-   * machine.
+   * The state machine of a Kotlin coroutine, which shows where a call really begins and ends; null
+   * for any other method.
    */
   private final @Nullable StateMachine coroutine;
 

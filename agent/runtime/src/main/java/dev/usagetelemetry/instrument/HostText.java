@@ -16,7 +16,10 @@ public final class HostText {
 
   private HostText() {}
 
-  /** Returns the name of an enum constant, or the text of any other value. */
+  /**
+   * Returns the name of an enum constant, or the text of any other value. Returns an empty text
+   * instead of calling {@code toString()} from inside another such call.
+   */
   public static String of(@Nullable Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.name();

@@ -10,7 +10,6 @@ public final class Modules {
 
   private Modules() {}
 
-  /** Opens the package of a class for reflection by the agent's classes. */
   public static void open(Instrumentation instrumentation, Class<?> inPackage) {
     // Map.of with one entry would load one more class at each server start.
     var closed = new HashMap<String, Set<Module>>(2);

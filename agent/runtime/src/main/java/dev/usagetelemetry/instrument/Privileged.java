@@ -24,7 +24,6 @@ public final class Privileged {
     }
   }
 
-  /** Runs an action without a result with the agent's own permissions. */
   public static void perform(Runnable action) {
     var unused =
         run(

@@ -40,8 +40,8 @@ final class Signal {
   }
 
   /**
-   * Fires a hook if its condition holds for a second value, or once that value, a future,
-   * completes.
+   * Fires the hook if its condition holds for {@code tested}. If the condition waits for a future,
+   * fires it once that completes normally.
    */
   void fireIf(Class<?> host, @Nullable Object captured, @Nullable Object tested) {
     try {

@@ -22,9 +22,8 @@ public interface SignalReceiver {
   default void fired(Hook hook, Class<?> host, @Nullable Object captured) {}
 
   /**
-   * Returns the counter that woven code calls for a hook that {@link Hook#counts}, with the
-   * captured and the tested value, or null to count nothing. Called once, when the hook's class is
-   * woven.
+   * Returns the counter for a counting hook, or null to count nothing. Instrumented code calls it
+   * with the captured and the tested value. Called once, when the hook's class is instrumented.
    */
   default @Nullable BiConsumer<@Nullable Object, @Nullable Object> counterOf(Hook hook) {
     return null;
@@ -58,10 +57,11 @@ public interface SignalReceiver {
   }
 
   /**
-   * Reports which hooks of a class were woven.
+   * Reports which hooks were placed in a class.
    *
    * @param placed the hooks that are in place
-   * @param unavailable hooks whose method the class does not have. They are left out, never guessed
+   * @param unavailable the hooks that could not be placed, usually because the class lacks their
+   * method
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 
@@ -74,14 +74,17 @@ public interface SignalReceiver {
   /** Called with the loader of every class that the JVM loads, so it must be cheap. */
   default void loading(ClassLoader loader) {}
 
-  /** Returns whether to hook the JDK's server socket class that is being loaded now. */
+  /**
+   * Returns whether to hook the JDK's server socket class that is being loaded now, to detect a
+   * server that opens a port.
+   */
   default boolean needsListeners() {
     return false;
   }
 
   /**
-   * Reports that a hook for a server's start was reached, but with an object that the hook's {@code
-   * if} condition rejects.
+   * Reports that a hook for a server's start was reached but did not fire, because the tested
+   * object is not the captured object that its {@code if} condition asks for.
    */
   default void declinedStart(Hook hook, Class<?> host, @Nullable Object captured) {}
 
@@ -98,7 +101,10 @@ public interface SignalReceiver {
     return false;
   }
 
-  /** Treats this process as a server that started at this value of {@link System#nanoTime}. */
+  /**
+   * Starts reporting for a service without a port, as if a server had started at this value of
+   * {@link System#nanoTime}.
+   */
   default void workerRuns(long begin) {}
 
   /**
@@ -119,6 +125,5 @@ public interface SignalReceiver {
    */
   default void giveWay() {}
 
-  /** Reports an error that the agent caught and that the host must not see. */
   default void recordError(String where, Throwable failure) {}
 }

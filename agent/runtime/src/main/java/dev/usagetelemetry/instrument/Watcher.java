@@ -13,16 +13,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Weaves the classes that the profiles hook, as the JVM loads them. For any other class it returns
- * null, "not changed": if it returned the same bytes, the JVM would not use the class from its
- * archive, and would put its metadata into metaspace.
+ * Instruments the classes that the profiles hook, as the JVM loads them. For any other class it
+ * returns null, "not changed": if it returned the same bytes, the JVM would not use the class from
+ * its archive, and would put its metadata into metaspace.
  *
- * <p>The first match defines the dispatcher and starts the weaver. If the dispatcher cannot be
- * defined, the watcher prints one line and removes itself.
+ * <p>The first match defines the dispatcher, the class in {@code java.lang} that instrumented code
+ * calls. If that fails, the watcher prints one line and removes itself.
  *
- * <p>In a server, it stays as long as the JVM runs: if another agent retransforms a woven class,
- * the JVM starts from the original class file and calls only the registered transformers. Without
- * the watcher, the class would lose its hooks (contributing/decisions/0007).
+ * <p>In a server, it stays as long as the JVM runs: if another agent retransforms a hooked class,
+ * the JVM starts from the original class file, which would otherwise lose its hooks
+ * (contributing/decisions/0007).
  */
 public final class Watcher implements AwakeAgent {
 
@@ -204,9 +204,9 @@ public final class Watcher implements AwakeAgent {
   }
 
   /**
-   * Defines the dispatcher in a worker process, and returns whether this copy of the agent goes on.
-   * No class of a worker is woven, but the command line and other copies of the agent look for the
-   * dispatcher too.
+   * Defines the dispatcher class in {@code java.lang} for a service without a port, and returns
+   * whether this copy of the agent stays active. No class of such a service is instrumented, but
+   * the command line and other copies find the agent by that class.
    */
   private synchronized boolean defineDispatcher() {
     try {

@@ -109,7 +109,6 @@ final class Weaver {
         || new String(classFile, 0, 0, classFile.length).contains("kotlin/coroutines/");
   }
 
-  /** Returns the places at which to weave each hook, in the order of the hooks. */
   private List<List<Site>> sites(ClassReader classFile, List<Hook> hooks) {
     var source = new SourceMethods(ClassCode.read(classFile));
     var sites = new ArrayList<List<Site>>();

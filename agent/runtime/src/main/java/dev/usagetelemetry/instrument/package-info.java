@@ -1,7 +1,4 @@
-/**
- * Puts hooks into a server's classes while they load: the watcher, the weaver and the dispatcher in
- * java.lang.
- */
+/** Puts hooks into a server's classes while they load, and handles the calls of those hooks. */
 @NullMarked
 package dev.usagetelemetry.instrument;
 

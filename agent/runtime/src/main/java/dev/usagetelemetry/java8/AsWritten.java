@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks code whose JDK calls the build neither replaces with backports nor checks for Java 8. The
- * code itself must make sure that the running JVM has what it calls.
+ * Marks code that the build leaves as written when it rewrites the agent for Java 8: its JDK calls
+ * are neither replaced nor checked. The code itself must make sure that the running JVM has what it
+ * calls.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR})

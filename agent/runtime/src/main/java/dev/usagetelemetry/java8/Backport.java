@@ -6,15 +6,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a class whose public static methods replace those of a JDK type in the copy for Java 8. A
- * method that replaces an instance method takes the receiver first. A method that takes an array of
- * objects also replaces the overloads that take single objects.
+ * Marks a class whose public static methods replace those of a JDK type when the build rewrites the
+ * agent for Java 8. A method that replaces an instance method takes the receiver first. A method
+ * that takes an array of objects also replaces the overloads that take single objects.
  */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 @interface Backport {
 
-  /** The JDK type whose methods are replaced. */
   Class<?> of();
 
   /** The type that replaces the JDK type, if Java 8 lacks that type altogether. */

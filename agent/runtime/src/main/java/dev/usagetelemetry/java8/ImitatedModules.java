@@ -103,8 +103,8 @@ final class ImitatedModules implements ModuleSystem {
           }
         }
       } catch (IOException notInThisJdk) {
-        // Skip a jar that this JDK lacks. The weaver and the code that reads values also refuse the
-        // JDK's classes themselves.
+        // Skip a jar that this JDK lacks or cannot read. Other checks also keep profiles away from
+        // the JDK's classes.
       }
     }
     return packages;

@@ -15,9 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Backports the module API with the rules of Java 17: the agent reaches into the JDK only where it
- * has opened a package. Java 8 would allow everything, and Java 9 to 15 would allow it and print a
- * warning.
+ * Backports the module API with the rules of Java 17: reflection reaches the JDK's non-public
+ * members only in packages that the agent has opened. Java 8 would allow everything, and Java 9 to
+ * 15 would allow it and print a warning.
  */
 public final class ModuleBackports {
 

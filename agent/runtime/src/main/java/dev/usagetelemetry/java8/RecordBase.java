@@ -5,8 +5,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The superclass of each record in the copy for Java 8. Its {@code equals}, {@code hashCode} and
- * {@code toString} have the same results as the JDK's.
+ * The superclass that replaces {@code Record} when the build rewrites the agent for Java 8. Its
+ * static methods give the same results as a record's {@code equals}, {@code hashCode} and {@code
+ * toString}.
  */
 @Backport(of = Record.class, as = RecordBase.class)
 public abstract class RecordBase {

@@ -18,16 +18,11 @@ import java.util.List;
 /**
  * Appends each message to a file, for people who have to account for what was sent. Every line has
  * its number and the hash of the line before it, so changing, removing or inserting a line breaks
- * the chain.
+ * the chain. The chain has no secret key, so only a hash noted elsewhere ({@code --last}) shows
+ * that its end was cut off or the whole file rewritten.
  *
- * <p>The chain has no secret key. So it cannot show that its end was cut off, or that somebody with
- * write access has rewritten the whole file. To notice either, compare the hash of a line with one
- * that you noted elsewhere ({@code --last}).
- *
- * <p>Several JVMs may share one file: each writer takes a lock and reads the end of the chain from
- * the file. If a power loss has cut the last line short, it gets a line end, and the chain
- * continues from it. A file that ends with anything but an entry belongs to somebody else: it is
- * never written, renamed or deleted.
+ * <p>Several JVMs may share one file, under a lock. The chain continues after a line that a power
+ * loss has cut short. A file that is not a ledger is never written, renamed or deleted.
  */
 public final class Ledger {
 
@@ -37,7 +32,7 @@ public final class Ledger {
   private final Duration timeout;
 
   /**
-   * Whether this process has already written an entry, which proves that the file is a ledger and
+   * Whether this object has already written an entry, which proves that the file is a ledger and
    * not a file of the host application.
    */
   private boolean hasWritten;
@@ -69,8 +64,8 @@ public final class Ledger {
   }
 
   /**
-   * Returns whether an entry in the newest ledger file records this notice; false if the file
-   * cannot be read.
+   * Returns whether the newest ledger file with entries contains this notice (a logged line, such
+   * as about an advisory); false if the file cannot be read.
    */
   boolean has(String notice) {
     var quoted = Entry.quoted(notice);

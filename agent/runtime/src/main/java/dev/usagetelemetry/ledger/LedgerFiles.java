@@ -77,11 +77,11 @@ public final class LedgerFiles {
   }
 
   /**
-   * Reads all lines of all files, the oldest first. If a server is writing at the same time, reads
-   * them again, for a fifth of a second at most.
+   * Reads all lines of all files, the oldest first. After a failure, as when a server writes at the
+   * same time, it tries again for about a fifth of a second.
    *
    * @throws UnusableFile if a file is not a regular file, is too long for a ledger or cannot be
-   *     read
+   * read
    */
   public List<LedgerLine> lines() throws UnusableFile {
     for (var tries = 1; ; tries++) {
@@ -166,10 +166,10 @@ public final class LedgerFiles {
   }
 
   /**
-   * Rotates the ledger: renames each file to the next older name, deletes the oldest, and so starts
-   * a new file.
+   * Rotates the ledger: deletes {@code FILE.9}, renames each other file to the next older name, and
+   * starts a new file.
    *
-   * @throws NotALedger if a file that would be renamed or deleted is not a ledger
+   * @throws NotALedger if one of the files is not a ledger
    */
   void rotate() throws IOException {
     for (var each : oldestFirst()) {

@@ -81,7 +81,7 @@ public record LedgerLine(
     return last;
   }
 
-  /** Returns all lines in a part of a file, including a last one without a line end. */
+  /** Splits the bytes of a ledger file into lines, including a last line without a line end. */
   static List<LedgerLine> all(byte[] bytes) {
     var lines = new ArrayList<LedgerLine>();
     var begin = 0;
@@ -121,16 +121,17 @@ public record LedgerLine(
   }
 
   /**
-   * Returns whether an unfinished line is long enough to distinguish the start of an entry from
-   * other files that begin with a brace.
+   * Returns whether this line lacks its line end and is long enough to tell the start of an entry
+   * from other files that begin with a brace.
    */
   boolean isRecognizable() {
     return !isClosed && withoutZeros(text).length() >= ENTRY_PREFIX.length();
   }
 
   /**
-   * Marks a broken line as foreign if its number does not fit the entry after it. A power loss or a
-   * full disk can cut one line short before each restart, and the next entry reuses its number.
+   * Reclassifies a truncated line as {@code FOREIGN} (not written by the agent) unless it begins
+   * like the entry that follows it. After a power loss or a full disk has cut a line short, the
+   * next entry reuses its number.
    */
   static void markForeignLines(List<LedgerLine> lines) {
     var next = 1 + lines.stream().mapToLong(LedgerLine::number).max().orElse(0);

@@ -61,7 +61,6 @@ final class LedgerLock {
     }
   }
 
-  /** Thrown if another writer has kept the ledger locked for too long. */
   static final class Locked extends IOException {
 
     private static final long serialVersionUID = 1L;

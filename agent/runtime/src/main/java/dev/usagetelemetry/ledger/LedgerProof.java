@@ -39,7 +39,6 @@ public record LedgerProof(
     return new LedgerProof(lines.size(), chain.first, chain.before, chain.cutShort, problem);
   }
 
-  /** Walks the hash chain line by line, and remembers the last entry's number and hash. */
   private static final class Chain {
     private final boolean mayHaveLostOlder;
     private final List<Integer> cutShort = new ArrayList<>();

@@ -20,9 +20,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records every message of one server in a ledger file. A message that cannot be recorded is
- * reported once, when its cycle has ended. A file that is not a ledger is reported only the first
- * time. Not thread-safe.
+ * Records every message of one server in a ledger file. If a message cannot be recorded, {@link
+ * #ended} throws, once its outcome is known. If the file is not a ledger, it throws only the first
+ * time and records nothing more. Not thread-safe.
  */
 public final class LedgerRecorder implements CycleListener {
 
@@ -35,10 +35,10 @@ public final class LedgerRecorder implements CycleListener {
   private boolean hasGivenUp;
 
   /**
-   * Creates the listener for one server.
+   * Creates the recorder for one server.
    *
-   * @param profile the id of its profile
-   * @param evidence why a message is sent now, or why it is not
+   * @param profile the id of the server's profile
+   * @param evidence gives the reasons for a consent decision, to be stored with the message
    */
   public LedgerRecorder(
       Ledger ledger, String profile, Function<Consent, Evidence> evidence, Clock clock) {
@@ -56,7 +56,8 @@ public final class LedgerRecorder implements CycleListener {
       append(id, report, null, consent);
       underWay = id;
     } catch (IOException retriedLater) {
-      // ended() then writes the message and its outcome in one line, or reports the failure.
+      // When the outcome is known, ended() tries again with the message and its outcome in one
+      // line.
     }
   }
 
@@ -110,8 +111,8 @@ public final class LedgerRecorder implements CycleListener {
   }
 
   /**
-   * Describes a failure to write the ledger. Never uses the message of a file system exception,
-   * since it contains the path.
+   * Describes a failure to write the ledger. Never uses the message of a JDK exception, since it
+   * contains the path.
    */
   private static String why(IOException failure) {
     if (failure instanceof NotALedger || failure instanceof LedgerLock.Locked) {

@@ -21,9 +21,9 @@ final class SharedAccess {
   private SharedAccess() {}
 
   /**
-   * Creates a file with the group and permissions of a model file, or corrects them on an existing
-   * empty file. Does nothing if the model does not exist or this user lacks the rights; the later
-   * write reports that.
+   * Creates a file with the group and permissions of a model file, plus read and write for its
+   * owner, or sets these on an existing empty file. Gives up silently if the model does not exist
+   * or this user lacks the rights.
    */
   static void createLike(Path model, Path file) {
     try {
@@ -43,8 +43,8 @@ final class SharedAccess {
       if (!group.equals(Files.getAttribute(file, "unix:gid", NOFOLLOW_LINKS))) {
         Files.setAttribute(file, "unix:gid", group, NOFOLLOW_LINKS);
       }
-      // Add the owner's permissions: this user may write to the model file only through its group,
-      // but owns the new file.
+      // Let the new file's owner, this user, read and write it: the model file may allow that only
+      // to its group.
       var permissions = new HashSet<>(wanted.permissions());
       permissions.add(PosixFilePermission.OWNER_READ);
       permissions.add(PosixFilePermission.OWNER_WRITE);
@@ -52,7 +52,8 @@ final class SharedAccess {
         view.setPermissions(permissions);
       }
     } catch (IOException | UnsupportedOperationException notPossible) {
-      // Windows has no POSIX permissions: a file inherits the permissions of its folder.
+      // The model file is missing, this user lacks the rights, or this is Windows, where a file
+      // inherits its folder's permissions.
     }
   }
 
@@ -60,8 +61,8 @@ final class SharedAccess {
     try {
       Files.createFile(file);
     } catch (FileAlreadyExistsException byAnotherWriter) {
-      // The caller still corrects the existing file, which an earlier release may have left with
-      // the permissions of one user.
+      // The caller still corrects the permissions of the existing file, which an earlier release
+      // may have set for one user only.
     }
   }
 }

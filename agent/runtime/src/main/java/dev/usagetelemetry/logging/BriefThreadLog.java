@@ -25,10 +25,7 @@ public final class BriefThreadLog implements Output {
   private final Duration timeout;
   private @Nullable Thread stuck;
 
-  /**
-   * Wraps a log with a timeout of ten seconds per text, which is ample even while a server is
-   * starting.
-   */
+  /** Wraps a log with a timeout of ten seconds per text. */
   public BriefThreadLog(Output log) {
     this(log, TIMEOUT);
   }
@@ -38,7 +35,6 @@ public final class BriefThreadLog implements Output {
     this.timeout = timeout;
   }
 
-  /** The task that writes one text, and keeps how far the text got. */
   private static final class WriteTask implements Runnable {
     private final Output log;
     private final String text;

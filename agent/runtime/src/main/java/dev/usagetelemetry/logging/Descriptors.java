@@ -20,7 +20,7 @@ final class Descriptors {
    */
   private static final long[] DISCARDING_DEVICES = {0x103L, 0x105L, 0x107L};
 
-  /** Linux's open flags {@code O_WRONLY | O_RDWR}. The next constant is {@code O_CLOEXEC}. */
+  /** Linux's open flags {@code O_WRONLY | O_RDWR}. */
   private static final int WRITABLE = 03;
 
   private static final int CLOSED_BY_EXEC = 02000000;
@@ -50,8 +50,8 @@ final class Descriptors {
   }
 
   /**
-   * Returns how far a text gets in a log file, which may be the console under another name, such as
-   * {@code /dev/stdout}.
+   * Returns whether a text in this log file counts as in a log or on the console, which the file
+   * may be under a name such as {@code /dev/stdout}. The result is unknown if the disk is full.
    */
   static Reach ofReadableFile(File file) {
     // On a full disk the text may be lost, since logging frameworks hide failed writes.
@@ -75,10 +75,10 @@ final class Descriptors {
   }
 
   /**
-   * Returns whether somebody can read a standard stream on Linux, which must have been open before
-   * the JVM started. If it was closed, the JVM reuses its number for the next file that it opens:
-   * either the JDK's classes, opened read-only, or a garbage collector log, opened with
-   * close-on-exec, which an inherited descriptor cannot have.
+   * Returns whether somebody can read a standard stream on Linux: it is writable, was inherited,
+   * and leads neither to a deleted file nor to a device such as {@code /dev/null}. If it was closed
+   * at the start, the JVM has reused its number: for the JDK's classes, opened read-only, or a
+   * garbage collector log, opened with close-on-exec.
    */
   static boolean hasReader(int number) {
     try {
@@ -92,8 +92,9 @@ final class Descriptors {
   }
 
   /**
-   * Returns whether a descriptor leads to a deleted file or to a device that keeps nothing. Detects
-   * devices by number, since a container may name them differently.
+   * Returns whether a descriptor leads to a deleted file or to a device that keeps nothing; also
+   * true if that cannot be found out. Detects devices by number, since a container may name them
+   * differently.
    */
   private static boolean isNowhere(File link) {
     try {

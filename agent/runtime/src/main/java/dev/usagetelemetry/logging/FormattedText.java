@@ -41,8 +41,8 @@ final class FormattedText {
   }
 
   /**
-   * Keeps only the visible ASCII characters of a text, since layouts indent and join lines as they
-   * like.
+   * Keeps only the visible ASCII characters of a text, without those that layouts use as
+   * substitutes, since layouts indent and join lines as they like.
    */
   private static String visible(String text) {
     var kept = new StringBuilder(text.length());

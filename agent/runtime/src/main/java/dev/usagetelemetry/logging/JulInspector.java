@@ -142,8 +142,8 @@ final class JulInspector {
   }
 
   /**
-   * Returns the reach of a handler's stream, lowered if the handler's formatter does not keep the
-   * whole text.
+   * Returns {@code stream}, which says how far a handler's output gets a text, or unknown if the
+   * handler's formatter does not keep the whole text.
    */
   private Reach formatted(Handler handler, Reach stream) {
     var formatter = handler.getFormatter();

@@ -64,8 +64,9 @@ final class KnownCode {
   private KnownCode() {}
 
   /**
-   * Returns whether an object is of a type. The type's name omits any prefix that a server has
-   * added: RocketMQ has {@code org.apache.rocketmq.logging.ch.qos.logback...}.
+   * Returns whether the name of an object's class, or of a superclass, ends with this name. A
+   * server may have added a prefix: RocketMQ has {@code
+   * org.apache.rocketmq.logging.ch.qos.logback...}.
    */
   static boolean isA(Object object, String type) {
     for (Class<?> at = object.getClass(); at != null; at = at.getSuperclass()) {
@@ -76,7 +77,10 @@ final class KnownCode {
     return false;
   }
 
-  /** Returns whether an object is of exactly one of these classes: a subclass may do anything. */
+  /**
+   * Returns whether the name of an object's own class ends with one of these names. Subclasses do
+   * not count, since they may do anything.
+   */
   static boolean isOneOf(Object object, List<String> classes) {
     for (var name : classes) {
       if (object.getClass().getName().endsWith(name)) {

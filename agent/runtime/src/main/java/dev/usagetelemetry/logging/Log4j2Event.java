@@ -155,7 +155,6 @@ final class Log4j2Event {
     return (String) replace.invoke(lookups, event, pattern);
   }
 
-  /** Returns the appender with this name in Log4j's configuration, or null. */
   @Nullable Object appender(Object name) throws ReflectiveOperationException {
     return ((Map<?, ?>) Reflected.get(configuration, "getAppenders")).get(name);
   }

@@ -6,14 +6,11 @@ import java.util.List;
 /** A prepared call that writes one text to the server's log. */
 public interface LogCall {
 
-  /**
-   * Returns the logger that the call writes to, which belongs to a logging framework or a façade.
-   */
   Object logger();
 
   /**
-   * Returns whether the profile names this logger, and so vouches that the server's own logger
-   * class passes texts on.
+   * Returns whether the profile names this logger, so that its class is trusted to pass texts on
+   * even if it is the server's own.
    */
   default boolean isNamedByProfile() {
     return false;
@@ -24,7 +21,10 @@ public interface LogCall {
     return true;
   }
 
-  /** Passes the text to the logger unchanged; false if the logger has no such method. */
+  /**
+   * Passes the text to the logger unchanged; false if nothing was written, because the logger is
+   * disabled or lacks the method.
+   */
   boolean write() throws ReflectiveOperationException;
 
   /** A call that writes nothing, for a logger whose level hides INFO. */

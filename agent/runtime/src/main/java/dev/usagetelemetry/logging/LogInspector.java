@@ -26,7 +26,6 @@ final class LogInspector {
     this.text = text;
   }
 
-  /** Returns how far a log call's text gets, whatever framework or façade its logger belongs to. */
   Reach of(LogCall line) {
     return of(line.logger(), line.isNamedByProfile());
   }

@@ -23,7 +23,10 @@ public final class MBeanRegistration {
     this.jvm = jvm;
   }
 
-  /** Registers the bean once; does nothing until the server has an MBean server. */
+  /**
+   * Tries once to register the bean, as soon as the platform MBean server exists. Until then, and
+   * afterward, a call does nothing.
+   */
   public void tryRegister(TelemetryMXBean bean, String profile) {
     if (done || !isThere()) {
       return;

@@ -9,9 +9,8 @@ import java.util.OptionalLong;
 
 /**
  * Checks that a descriptor is not the null device, on systems that do not name the file behind a
- * descriptor, such as Windows and macOS. The agent opens the null device itself and probes both
- * descriptors in the same way: whether they can seek, and how long they are. A descriptor that
- * behaves differently is not the null device. This relies on no particular system's results.
+ * descriptor, such as Windows and macOS. It opens the null device and compares whether both can
+ * seek, and how long they are.
  *
  * <p>It uses no channel, since an interrupt would close the host application's descriptor.
  */

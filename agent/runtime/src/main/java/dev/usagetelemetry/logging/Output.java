@@ -10,7 +10,10 @@ public interface Output {
    */
   Reach write(String text);
 
-  /** Returns how far any text would get, if that is known without writing. */
+  /**
+   * Returns whether a text written here would get to a reader, if that is known without writing;
+   * otherwise {@code UNKNOWN}.
+   */
   default Reach expected() {
     return Reach.UNKNOWN;
   }

@@ -35,28 +35,32 @@ public enum Reach {
     return compareTo(LOG) >= 0;
   }
 
-  /** Combines the results of two parallel outputs that both get the text. */
+  /**
+   * Combines the results of two outputs that both get the text: the better one, except that a log
+   * file beside an unknown output gives {@code LOG_AND_UNKNOWN}, and beside a possible console
+   * {@code CONSOLE}.
+   */
   Reach beside(Reach other) {
     var better = or(other);
     var worse = and(other);
     if (better.isShown() && worse == CONSOLE_OR_NULL_DEVICE) {
-      // The file proves that the text was shown, and if the other output is a console, it needs no
-      // second copy.
+      // A log file has the text, so it counts as shown. Assume that the other output is a real
+      // console, so that no second copy is printed.
       return CONSOLE;
     }
     return better == LOG && worse == UNKNOWN ? LOG_AND_UNKNOWN : better;
   }
 
   /**
-   * Combines the results of two loggers inside a wrapper that may write to either or to both.
-   * Neo4j's logger writes to both, and only one of the two reaches the console.
+   * Combines the results of two loggers inside a wrapper that may write to either or to both. If
+   * they differ, the text counts as shown only if both show it, and is otherwise at least unknown.
    */
   Reach either(Reach other) {
     if (this == other) {
       return this;
     }
-    // If only one of the two loggers is silent, the result is unknown, so that the text is still
-    // written.
+    // If only one of the two loggers drops the text, the result is unknown, so that the agent still
+    // tries to write it.
     return isShown() && other.isShown() ? LOG_AND_UNKNOWN : and(other).or(UNKNOWN);
   }
 

@@ -6,8 +6,9 @@ import java.util.logging.Handler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the file behind the handlers of servers that have built their own logging framework on
- * {@code java.util.logging}. Any other custom handler counts as not understood.
+ * Finds out whether a text gets to a reader through the custom {@code java.util.logging} handlers
+ * of GlassFish, Payara, Airlift and Open Liberty. For any other custom handler, the result is
+ * unknown.
  */
 final class ServerHandlers {
 
@@ -42,9 +43,9 @@ final class ServerHandlers {
   }
 
   /**
-   * Returns how far a text gets through GlassFish's handler, whose own thread writes the file. That
-   * thread runs only while the handler is enabled, and after some starts it ends at once, which
-   * leaves the file without any of the server's records.
+   * Returns how far a text gets through GlassFish's handler, whose own thread writes the file.
+   * Nobody gets the text unless that thread runs: it ends if the handler is disabled, and after
+   * some starts at once.
    */
   private static Reach ofGlassFish(Handler handler) throws ReflectiveOperationException {
     return Reflected.fieldOrNull(handler, "pump") instanceof Thread pump && pump.isAlive()

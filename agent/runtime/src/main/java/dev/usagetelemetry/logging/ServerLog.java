@@ -63,8 +63,8 @@ public final class ServerLog implements Output {
         if (line != null && !line.isEnabled()) {
           unwritten = Reach.LOGGER_OFF;
         } else if (line != null && inspector.of(line) != Reach.NOBODY) {
-          // Try no other route after this one, since most lead to the same appenders. Inspect the
-          // framework again after writing: only now does a stream show that it has failed, or a
+          // Try no other framework after this one, since most lead to the same appenders. Inspect
+          // it again after writing: only then does a stream show a failure, or a lazily created
           // file exist.
           return line.write() ? inspector.of(line) : Reach.NOBODY;
         }

@@ -5,8 +5,8 @@ import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 
 /**
- * Writes to the server's own log and to standard error, so that each text is once in the log and
- * once on the console.
+ * Writes the agent's texts to the server's own log and, if necessary or configured, to standard
+ * error. By default each text appears once in the log and once on the console.
  *
  * <p>Only this class says whether the disclosure or a message was shown, and a message may be sent
  * only if it was. The server's log counts if an output that the agent understands writes all of the
@@ -47,7 +47,7 @@ public final class TelemetryLog {
     return write(text);
   }
 
-  /** Writes a message or a status line, like {@link #disclose}. */
+  /** Writes a message or a status line, and returns whether it went where a person can read it. */
   public boolean info(LogText text) {
     return write(text.toString());
   }
@@ -74,9 +74,9 @@ public final class TelemetryLog {
   }
 
   /**
-   * Returns whether the server's log has put the text on the console. The profile's {@code
-   * logReachesConsole} describes the stock configuration, so it counts only if an output is not
-   * understood.
+   * Returns whether the server's log has put the text on the console. If a log file has the text
+   * and another output is not understood, the profile decides: it says whether the product logs to
+   * the console by default.
    */
   private boolean isOnConsole(Reach inServerLog) {
     return inServerLog == Reach.CONSOLE

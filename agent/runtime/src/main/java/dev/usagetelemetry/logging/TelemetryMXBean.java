@@ -24,7 +24,10 @@ public interface TelemetryMXBean {
   /** Returns where messages are sent, empty if nowhere. */
   String getEndpoint();
 
-  /** Returns when the next message is due, in UTC; empty while the server is stopped. */
+  /**
+   * Returns when the next message is due, in UTC; empty if none is scheduled, as while the server
+   * is stopped.
+   */
   String getNextReport();
 
   /** Returns the time of the last outcome, in UTC; empty before the first message. */
@@ -43,8 +46,8 @@ public interface TelemetryMXBean {
   String getNotices();
 
   /**
-   * Returns how many advisories affect this version, a component or a library. The result is 0 only
-   * if all of them were checked, and null if no advisory was found but something was not checked.
+   * Returns how many known advisories affect the server, its components and its libraries. If none
+   * was found, the result is 0 if everything was checked, and otherwise null.
    */
   @Nullable Integer getAdvisories();
 

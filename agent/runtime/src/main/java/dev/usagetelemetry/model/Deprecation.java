@@ -1,10 +1,10 @@
 package dev.usagetelemetry.model;
 
 /**
- * Marks the feature that a field measures as deprecated. The mark changes no message and no set of
- * fields.
+ * Marks the feature that a field measures as deprecated. This does not change what is sent.
  *
- * @param token the deprecated token of a token field or a tally; empty for the whole field
+ * @param token the deprecated value, if the field has a fixed list of values; empty for the whole
+ * field
  * @param removal the version that removes the feature; empty if that is not decided
  * @param instead a sentence on what to use instead; may be empty
  */

@@ -123,7 +123,9 @@ public sealed interface Expr {
   /** A string, number or boolean in the profile, or a list of these after {@code in}. */
   record Literal(Object value) implements Expr {}
 
-  /** The name of a capture or a {@code let}. */
+  /**
+   * The name of a captured object, a counter or a {@code let} (a named expression of the profile).
+   */
   record Name(String name) implements Expr {}
 
   /** {@code it}: the current element, in a filter or for each member of a cluster. */
@@ -160,7 +162,10 @@ public sealed interface Expr {
     }
   }
 
-  /** {@code manifest('key')}: a main attribute in the manifest of the jar the server came from. */
+  /**
+   * {@code manifest('key')}: a main attribute in the manifest of the jar that the server came from
+   * or, if {@code of} is given, that its value's class came from.
+   */
   record Manifest(@Nullable Expr of, String key) implements Expr {
     @Override
     public List<Expr> operands() {
@@ -176,7 +181,6 @@ public sealed interface Expr {
    * property of the process.
    */
   record Setting(Origin origin, String name) implements Expr {
-    /** Whether a setting is an environment variable or a system property. */
     public enum Origin {
       VARIABLE,
       PROPERTY
@@ -283,7 +287,6 @@ public sealed interface Expr {
    */
   record Refused(Expr step, String why) implements Expr {}
 
-  /** The aggregate functions of the expression language. */
   enum Function {
     COUNT,
     SUM,
@@ -303,7 +306,6 @@ public sealed interface Expr {
     NONE
   }
 
-  /** An operator with one operand, whose result is true or false. */
   enum Question {
     NOT,
     EXISTS,
@@ -311,7 +313,6 @@ public sealed interface Expr {
     FLAG
   }
 
-  /** An operator with two operands. */
   enum Operator {
     OR("or"),
     AND("and"),

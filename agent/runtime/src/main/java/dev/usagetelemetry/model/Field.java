@@ -28,7 +28,6 @@ public record Field(
     this(kind, source, about, Span.NOW, Unit.NONE, List.of());
   }
 
-  /** Whether a number describes the current state or the time since the previous message. */
   public enum Span {
     /** The number describes the moment at which the message is made. */
     NOW,
@@ -46,8 +45,8 @@ public record Field(
   }
 
   /**
-   * Returns the names of the captures or {@code let}s that are, by themselves, one of this field's
-   * expressions.
+   * Returns those of this field's expressions that are just a name, such as that of a captured
+   * object or a counter.
    */
   public List<String> captureNames() {
     return source.expressions().stream()
@@ -83,14 +82,14 @@ public record Field(
     }
   }
 
-  /** A condition, and the token that is sent if it holds. */
+  /** A condition, and the token (a fixed word) that is sent if it is the first to hold. */
   public record Case(Expr condition, String token) {}
 
   /**
-   * The tokens that a field can send.
+   * The fixed list of words (tokens) that a field can send in place of the server's own texts.
    *
    * @param tokens the token for each text that a value can have
-   * @param otherwise token of a value that is not listed, null to leave the value out
+   * @param otherwise the token for a text that is not listed; null to leave the value out
    */
   public record Vocabulary(Map<String, String> tokens, @Nullable String otherwise) {
 

@@ -22,8 +22,9 @@ public sealed interface FieldKind {
   FieldType sentAs(Span span);
 
   /**
-   * Returns whether this kind has so many possible values that a value could encode a text of the
-   * server. A flag and a token have only a few, and a pseudonym reveals nothing.
+   * Returns whether this kind of field could encode a text of the server, so that its value must
+   * not be computed from one. False for a flag and a token, which have few possible values, and for
+   * an id, which is sent as a pseudonym.
    */
   default boolean canRevealText() {
     return true;
@@ -102,7 +103,6 @@ public sealed interface FieldKind {
     }
   }
 
-  /** A field that is true or false. */
   record Flag() implements FieldKind {
     @Override
     public String key() {
@@ -243,9 +243,10 @@ public sealed interface FieldKind {
   }
 
   /**
-   * The version of each element whose name is listed.
+   * A field that sends a version for each element of a collection, such as plug-ins, under the
+   * token (fixed word) for the element's name.
    *
-   * @param packages the URLs of the packages of each token that is a {@link Library}
+   * @param packages the package URLs for each token that is a {@link Library}
    */
   record Versions(
       List<Expr> name,

@@ -38,20 +38,26 @@ public sealed interface FieldType {
 
   /** The field types that have a fixed list of tokens (the words that they may send). */
   enum Listing {
-    /** The value is one of the tokens. */
+    /** The value is one word from the profile's fixed list. */
     TOKEN,
     /** The value has a count for each token (a word from the profile's fixed list). */
     TALLY,
-    /** For each token, how often it was used since the previous message. */
+    /**
+     * The value says for each token (a word from the profile's fixed list) how often it was used
+     * since the previous message.
+     */
     USE_TALLY,
     /** The value has a version for each token (a word from the profile's fixed list). */
     VERSIONS,
-    /** The members of a cluster: a state, which is one of the tokens, for each pseudonym. */
+    /**
+     * The value maps the pseudonym of each member of a cluster to its state, a word from the
+     * profile's fixed list.
+     */
     MEMBERS;
 
     /**
-     * Returns whether the tokens are the keys of the value, so that a missing token means that the
-     * server has no such thing.
+     * Returns whether the value is a JSON object whose keys are the profile's listed words, so that
+     * a missing key means that the server has no such thing.
      */
     public boolean hasTokensAsKeys() {
       return switch (this) {

@@ -4,22 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a method of a server where the agent captures an object, and what that event means.
+ * A place in a method of a server where the agent captures an object or counts a call, and what
+ * that event means.
  *
  * @param profile the id of the profile that declares the hook
  * @param className the fully qualified name of the class that declares the method
- * @param point where in the method the hook is
  * @param method the method's name, {@code <init>} for a constructor
  * @param parameters the parameter part of the descriptor, {@code (Ljava/lang/String;I)}, or empty
- *     if any parameters match
- * @param valueToCapture the value to capture
+ * if any parameters match
  * @param condition what must hold for the hook to fire; null if there is no condition
  * @param requiredSlot the slot of another hook of this profile that must have fired before; empty
- *     if there is none
- * @param slot the name under which the object is kept, which is the capture's name in the profile
+ * if there is none
+ * @param slot the name under which the object or the count is kept: the capture's name in the
+ * profile
  * @param effect what the hook does to its slot
  * @param meaning what the event says about the server
- * @param label the token under which a counter counts this place; usually empty
+ * @param label the word under which a counter counts this place; usually empty
  * @param texts the texts of the captured value that a counter counts separately; usually empty
  */
 public record Hook(
@@ -61,7 +61,6 @@ public record Hook(
     LOWER
   }
 
-  /** What the firing of a hook says about the server. */
   public enum Meaning {
     NOTHING,
     STARTED,
@@ -73,10 +72,10 @@ public record Hook(
   /**
    * Lets a hook fire only if a value is as expected.
    *
-   * @param tested the argument or return value to test
+   * @param tested the value to test
    * @param kind how the value is tested
-   * @param operand the expected text, or the slot that holds the expected object; empty for a
-   *     future
+   * @param operand the expected text, or the name under which the expected object was captured;
+   * empty for a future
    */
   public record Condition(Taken tested, Kind kind, String operand) {
 
@@ -92,11 +91,12 @@ public record Hook(
   }
 
   /**
-   * A value in the method's frame, or a value that its fields lead to.
+   * A value that a hook takes from its method: an argument, {@code this} or the return value, or a
+   * field of one of these.
    *
    * @param argument 1 for the first, or {@link #THIS}, or {@link #RETURN}
    * @param fields the path of fields to read from there when the hook fires, such as {@code
-   *     options.workers}; empty for the value itself
+   * options.workers}; empty for the value itself
    */
   public record Taken(int argument, String fields) {
     public static final int THIS = 0;
@@ -126,13 +126,13 @@ public record Hook(
     }
   }
 
-  /** Returns whether this hook changes a counter instead of keeping an object. */
   public boolean counts() {
     return countsUses() || effect == Effect.RAISE || effect == Effect.LOWER;
   }
 
   /**
-   * Returns whether this hook counts how often something happens, as opposed to tracking a peak.
+   * Returns whether this hook counts calls or adds up amounts; false if it tracks a peak or
+   * captures an object.
    */
   public boolean countsUses() {
     return effect == Effect.COUNT || effect == Effect.ADD;
@@ -146,7 +146,10 @@ public record Hook(
     return meaning == Meaning.CONFIGURATION && effect == Effect.KEEP_ALL;
   }
 
-  /** Returns whether this hook needs {@link #valueToCapture}. A plain counter does not. */
+  /**
+   * Returns whether this hook needs {@link #valueToCapture}. A counter does only if it adds that
+   * value or counts by it.
+   */
   public boolean takesValue() {
     return !counts() || effect == Effect.ADD || !texts.isEmpty();
   }

@@ -1,21 +1,25 @@
 package dev.usagetelemetry.model;
 
 /**
- * Whether a cluster's pseudonym key is usable, which decides how long the ids in its messages last.
+ * Whether a cluster's pseudonym key (the secret from which the ids in its messages are derived) is
+ * usable. Without a usable key, ids change at each start.
  */
 public enum IdLifetime {
   /**
-   * The key is so short that it is probably a name. Whoever guesses the name can test guesses of
-   * every id.
+   * The pseudonym key is so short that it is probably a name. Whoever guesses it can test guesses
+   * of the real ids behind the pseudonyms.
    */
   SHORT_KEY("has fewer than 16 bytes"),
-  /** The key looks random, but is a hash of a name, and so as easy to guess as that name. */
+  /**
+   * The pseudonym key looks random, but is a UUID made from a name, and so as easy to guess as that
+   * name.
+   */
   KEY_FROM_A_NAME("is a UUID that was made from a name"),
   /** Many clusters have copied the pseudonym key, so everybody knows it. */
   PUBLIC_KEY("is a well-known one"),
   /** The pseudonym key has no value now. It may get one later, as when a cluster forms. */
   KEY_ABSENT(""),
-  /** The key is usable, so the ids last for a period of up to 90 days. */
+  /** The pseudonym key is usable, so the ids in messages stay the same for up to 90 days. */
   PERIOD("");
 
   private final String flaw;

@@ -5,7 +5,8 @@ package dev.usagetelemetry.model;
  */
 public enum Ids {
   /**
-   * Ids last for up to 90 days. If the cluster has a usable key, all its nodes use the same ids.
+   * Ids stay the same for up to 90 days, and on all nodes, if the cluster has a usable secret to
+   * derive them from.
    */
   PERIOD,
   /** Ids last for one run of the process. Each node uses different ids. */
@@ -13,7 +14,6 @@ public enum Ids {
   /** Messages have no ids and no {@code gossip}, which is a list of ids. */
   NONE;
 
-  /** Returns the shorter of this lifetime and the limit. */
   public Ids limitedTo(Ids limit) {
     return compareTo(limit) < 0 ? limit : this;
   }

@@ -9,9 +9,8 @@ public interface JvmClasses {
   Class<?>[] loaded();
 
   /**
-   * Returns the classes that a loader has returned to its own classes, whether it or another loader
-   * defined them. They show what a module sees in JBoss Modules and Equinox, without calling
-   * either.
+   * Returns the classes that the JVM has obtained through this loader, whichever loader defined
+   * them. They show what a module sees in JBoss Modules and Equinox, without calling either.
    */
   default Class<?>[] initiatedBy(@Nullable ClassLoader loader) {
     return new Class<?>[0];
@@ -36,7 +35,6 @@ public interface JvmClasses {
     return bootstrap == null ? ofName(name, initiatedBy(loader)) : bootstrap;
   }
 
-  /** Returns the class that this loader has defined under a name; null if it has not. */
   static @Nullable Class<?> definedBy(@Nullable ClassLoader loader, Class<?>[] among, String name) {
     for (var candidate : among) {
       if (candidate.getClassLoader() == loader && candidate.getName().equals(name)) {

@@ -97,7 +97,6 @@ public enum LogLine {
       "Usage telemetry is attached to this JVM twice: this second copy stays off. A program has "
           + "loaded one of them at run time, and a JVM can have only one.");
 
-  /** The prefix and suffix around the body of a log line. */
   enum Form {
     PLAIN("", ""),
     NOTE("Usage telemetry: ", ""),

@@ -17,7 +17,8 @@ public final class LogText {
   }
 
   /**
-   * Returns the line without its prefix, such as "Usage telemetry: ", for use in another sentence.
+   * Returns the line without its prefix, such as "Usage telemetry: ", and its suffix, for use in
+   * another sentence.
    */
   public String body() {
     return body;

@@ -76,8 +76,8 @@ public record Policy(
   }
 
   /**
-   * Returns this policy with only what it forbids. A redirection becomes log-only, since it forbids
-   * the vendor's endpoint.
+   * Returns this policy with its restrictions only, without an opt-in or a redirection. A
+   * redirection becomes log-only, since it forbids the vendor's endpoint.
    */
   public Policy restrictions() {
     return mode == Mode.REDIRECT
@@ -98,7 +98,8 @@ public record Policy(
   }
 
   /**
-   * Returns whether a product may send to an endpoint.
+   * Returns whether this policy lets a product send to the endpoint from its own settings. False if
+   * the policy is off, only logs, or redirects.
    *
    * @param endpoint empty if none is set, in which case nothing is sent anyway
    */
@@ -135,8 +136,8 @@ public record Policy(
   }
 
   /**
-   * Combines this policy with a second policy that was also found. Two different policies allow
-   * only logging, or nothing if either is off, since nobody can know which one is meant.
+   * Combines two policies that were both found. Equal policies stay as they are. If they differ,
+   * nobody can know which is meant, so the result is off if either is off, and otherwise log-only.
    */
   public Policy and(Policy other) {
     return equals(other)

@@ -2,7 +2,7 @@ package dev.usagetelemetry.model;
 
 public enum Precision {
   EXACT,
-  /** Values are rounded, so that few messages are unique. */
+  /** Numbers are rounded and versions shortened, so that few messages are unique. */
   COARSE,
   /**
    * Like {@link #COARSE}, but without ids and without the sizes of memory and disk. With these

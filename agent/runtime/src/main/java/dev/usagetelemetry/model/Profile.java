@@ -61,8 +61,8 @@ public record Profile(
   }
 
   /**
-   * Whether a cluster has one leader or several. This tells a collector how to count installations
-   * whose workers do not know their cluster's size.
+   * Whether a cluster has one leader or several. A collector needs this to count installations
+   * whose other nodes do not know their cluster's size.
    */
   public enum Leaders {
     ONE,
@@ -81,10 +81,6 @@ public record Profile(
   /** The key of the message field that holds the time span which the message's counters cover. */
   public static final String COUNTED_FOR = "countedFor";
 
-  /**
-   * Returns whether the profile has a counting hook, so that its messages have {@link
-   * #COUNTED_FOR}.
-   */
   public boolean hasCounters() {
     return hooks.stream().anyMatch(Hook::counts);
   }
@@ -114,9 +110,9 @@ public record Profile(
   }
 
   /**
-   * Returns the entries that a component adds to the message of the server that it runs in. If both
-   * have a section, the server's wins. The component's version and build are not among them, since
-   * they go under {@code components}.
+   * Returns the fields and sections that this profile, of a component (a library), adds to the
+   * message of the server that it runs in. Keys that the server's message already has are left out,
+   * and so are {@code version} and {@code tag}, which go under {@code components}.
    */
   public Map<String, Entry> additionsTo(Profile server) {
     var additions = new LinkedHashMap<>(message);
@@ -141,7 +137,6 @@ public record Profile(
     return header.rank();
   }
 
-  /** Returns a copy of this profile with another header, and so for another product. */
   public Profile with(ProfileHeader other) {
     return with(other, message);
   }
@@ -165,8 +160,8 @@ public record Profile(
 
   /**
    * Returns a copy of this profile that falls back to the given version if the server states none,
-   * as many application jars do not. Profiles of other ranks than product are unchanged, since
-   * frameworks and containers have their own version.
+   * as with many application jars. Returns this profile if no version is given or its rank is not
+   * {@code PRODUCT}, since frameworks and containers have their own version.
    *
    * @param version the setting {@code version}
    */

@@ -66,7 +66,10 @@ public record ProfileHeader(
     return false;
   }
 
-  /** Returns whether this product reports, and not the other, if both have started in one JVM. */
+  /**
+   * Returns whether this product takes precedence if both have started in one JVM: it lists the
+   * other as its part, or it has the higher rank and is not the other's part.
+   */
   public boolean outranks(ProfileHeader other) {
     return parts.contains(other.id)
         || (!other.parts.contains(id) && rank.compareTo(other.rank) < 0);

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 public final class VersionText {
 
   /**
-   * The suffix for a version that is not the release with its numbers, such as a preview or a
-   * distributor's build. It names nobody, and no collector orders such a version among the
-   * releases.
+   * The suffix for a version that differs from the official release with the same numbers, such as
+   * a development or a distributor's build. It names nobody, and no collector orders such a version
+   * among the releases.
    */
   public static final String BUILD = "+build";
 
@@ -48,8 +48,8 @@ public final class VersionText {
     if (!remark.find()) {
       return inWord(stripped);
     }
-    // Before a remark, accept only a dotted version: sentences also begin with plain numbers, and
-    // the lines of a table with IP addresses.
+    // If more text follows the first word, accept only a dotted version that is no IP address:
+    // sentences also begin with plain numbers, and the lines of a table with addresses.
     return inWord(stripped.substring(0, remark.start())).filter(VersionText::isCertain);
   }
 
@@ -68,7 +68,10 @@ public final class VersionText {
     return DOTTED.matcher(version).lookingAt() && !beginsWithAddress(version);
   }
 
-  /** Like {@link #find}, for a single word that no remark follows. */
+  /**
+   * Returns the version with which a single word begins, without any unknown suffix; empty if it
+   * has none.
+   */
   public static Optional<String> inWord(String text) {
     if (text.length() > MAX_LENGTH) {
       return Optional.empty();
@@ -83,8 +86,8 @@ public final class VersionText {
   }
 
   /**
-   * Returns whether a version could also be an IPv4 address. Four numbers count as a version if a
-   * profile says so, but not in a manifest that no profile describes.
+   * Returns whether a version could also be an IPv4 address: four numbers of up to three digits
+   * each.
    */
   public static boolean mayBeAddress(String version) {
     return ADDRESS.matcher(version).matches();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param fixed how many advisories of the running version the update fixes
  * @param added how many other advisories affect the new version
  * @param mayBePublic false if only paying customers seem to get the version
- * @param nearer null unless a nearer version is as good, apart from its support
+ * @param nearer a smaller update that fixes as much but has worse support; null if there is none
  */
 public record Advice(
     PlacedVersion version, int fixed, int added, boolean mayBePublic, @Nullable Nearer nearer) {
@@ -39,10 +39,10 @@ public record Advice(
   private static final int MAX_CANDIDATES = 1_000;
 
   /**
-   * Chooses the version to update to: the nearest later version without a known advisory, in a
-   * release line whose support lasts if there is one. If every version has advisories, the version
-   * with the least severe advisories wins. Any release that the public can get is preferred to one
-   * that it cannot.
+   * Chooses the later version to update to, among those that fix at least one advisory. In this
+   * order, it prefers a version that the public can get, one with fewer and less severe advisories,
+   * one whose advisories are all known, one that is no preview, one with better support, and the
+   * nearest.
    *
    * @param own the advisories of the running version
    * @return null if no version is known to fix any of them
@@ -108,8 +108,8 @@ public record Advice(
   }
 
   /**
-   * Returns the later versions that the notices name, the nearest first. No other version is known
-   * to exist.
+   * Returns the later versions that the endpoint has named as a fix or as a release line's latest,
+   * the nearest first, up to a limit.
    */
   private static List<PlacedVersion> laterVersions(Notices notices, PlacedVersion running) {
     return Stream.concat(
@@ -135,8 +135,8 @@ public record Advice(
   }
 
   /**
-   * Ranks a release line's support; lower is better. Lasting support is best, then unknown support,
-   * then support that ends soon, then support that has ended.
+   * Ranks a release line's support; lower is better: known to go on for over 90 days, unknown,
+   * ending within 90 days, ended.
    */
   private static int rank(Support support, LocalDate today) {
     if (support.endsSoon(today)) {

@@ -59,8 +59,8 @@ public record Advisory(String id, Severity severity, List<Range> ranges, List<St
   }
 
   /**
-   * Returns whether it depends on the numbers that a shortened version lacks whether this advisory
-   * affects it.
+   * Returns whether a range of this advisory covers only some of the releases that a shortened
+   * version, such as {@code 10.1}, may mean.
    */
   boolean splits(PlacedVersion version) {
     return ranges.stream().anyMatch(range -> range.splits(version));

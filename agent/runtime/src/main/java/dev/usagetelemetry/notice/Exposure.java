@@ -18,7 +18,6 @@ public sealed interface Exposure {
   record Affected(List<Advisory> advisories, boolean isComplete, @Nullable Advice advice)
       implements Exposure {}
 
-  /** The results for a version that no known advisory affects. */
   enum NoFinding implements Exposure {
     /** The version was checked against all advisories of its product, and none affects it. */
     CLEAR,

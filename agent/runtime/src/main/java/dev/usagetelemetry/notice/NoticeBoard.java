@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class NoticeBoard {
 
   /**
-   * The most log lines for all components and libraries together, in addition to the three for the
-   * server itself.
+   * The most notices that are logged for all components and libraries together. One more line then
+   * counts the rest.
    */
   private static final int MAX_LINES_FOR_PARTS = 4;
 
@@ -35,7 +35,7 @@ public final class NoticeBoard {
   private final @Nullable LocalDate supportEnds;
   private final Clock clock;
 
-  /** The lines that have already been logged. Used only by the agent's thread. */
+  /** The lines that have been logged and need not be repeated. Used only by the agent's thread. */
   private final List<String> logged = new ArrayList<>(3);
 
   private volatile Known known;
@@ -72,7 +72,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Creates a board that knows only the end of support in the vendor's jar.
+   * Creates the store of notices, which at first knows only the end of support that a vendor has
+   * built into the agent's jar.
    *
    * @param product the product's name for people
    * @param supportEnds the first day without support; null if the jar has none
@@ -151,8 +152,9 @@ public final class NoticeBoard {
   }
 
   /**
-   * Returns the advisories of the server and all its components and libraries, each id once. The
-   * result is clear only if each of them is clear.
+   * Returns the advisories of the server and all its components and libraries, each id once.
+   * Without any, the result is {@code CLEAR} only if everything was fully checked, and otherwise
+   * {@code NOT_CHECKED}.
    */
   public Exposure exposure() {
     var all = all(known);
@@ -204,8 +206,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Returns what {@link #lines} leaves out: one line for what was checked and is clear, and one for
-   * what was not checked. There are no lines before the endpoint's first response.
+   * Returns up to two log lines: one names what was checked for advisories and support and is fine,
+   * the other what was not checked. Empty before the endpoint's first response.
    */
   public List<LogText> scope() {
     var now = known;
@@ -253,8 +255,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Logs the lines that have not been logged yet. A response without notices does not make earlier
-   * lines appear again.
+   * Logs the notices that have not been logged yet. A notice is repeated only if a response with
+   * notices has lacked it in between.
    *
    * @param log writes a line, and returns whether it was shown
    */

@@ -190,8 +190,8 @@ public final class NoticeReader {
   }
 
   /**
-   * Parses a range of affected versions. The whole range is dropped if a bound cannot be read,
-   * since it would affect too many versions without that bound.
+   * Parses a range of affected versions; empty if it has no start, an unknown key or an unreadable
+   * bound, since it might then cover too many versions.
    */
   private Optional<Range> range() {
     var values = scalars();

@@ -85,9 +85,9 @@ public record Notices(
   }
 
   /**
-   * Returns false for a version that is newer than the last release of a release line without
-   * support. An advisory names such a fix if only paying customers get it. In a line that has
-   * support, the endpoint may simply not know the newest release yet.
+   * Returns whether the public can probably get a version. False only if its release line's support
+   * has ended and it is newer than the line's last known release: advisories name such fixes if
+   * only paying customers get them.
    */
   boolean mayBePublic(PlacedVersion version, LocalDate today) {
     return !supportOf(version).hasEnded(today)

@@ -13,8 +13,9 @@ public final class PackageNames {
   private static final int MAX_NAMES = 3;
 
   /**
-   * What an endpoint may put in place of the wildcard in a profile's package name: two short words
-   * and a Scala version, which are too little for a sentence or an address.
+   * The text that may be shown in place of the wildcard in a profile's package name: at most two
+   * short words and a Scala version, so that an endpoint cannot smuggle in a sentence or an
+   * address.
    */
   private static final Pattern WILDCARD_ENDING =
       Pattern.compile("(-?[a-z0-9]{1,14}(-[a-z0-9]{1,14})?)?(_?[23]\\.\\d\\d?)?");
@@ -22,8 +23,8 @@ public final class PackageNames {
   private PackageNames() {}
 
   /**
-   * Returns the advisory's package names as Maven writes them, such as {@code
-   * org.apache.kafka:kafka-clients}.
+   * Returns up to three of the advisory's packages that the profile also names, as Maven writes
+   * them: {@code org.apache.kafka:kafka-clients}. More are summed up as "and others".
    *
    * @param named the package URLs of the profile
    * @return empty if the advisory has none of the profile's packages

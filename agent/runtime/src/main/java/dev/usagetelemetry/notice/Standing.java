@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the notices say about a running version.
+ * What an endpoint has said about a running version: its advisories, its support and a newer
+ * release.
  *
- * @param newer the latest release of its release line; null unless that is known to be newer
+ * @param newer the latest release of its release line if that is newer; otherwise null
  */
 public record Standing(Exposure exposure, Support support, @Nullable PlacedVersion newer) {
 
@@ -32,8 +33,9 @@ public record Standing(Exposure exposure, Support support, @Nullable PlacedVersi
       "A distributor's build may have fixes that its number does not show";
 
   /**
-   * Returns this standing with the end of support from the vendor's jar, unless the endpoint has
-   * given a date, or says that support has already ended before that day.
+   * Returns a copy whose support ends on the day that the vendor has built into the jar. Returns
+   * this object if that day is null, if the endpoint has given its own date, or if the endpoint
+   * says that support has ended although that day is still to come.
    */
   Standing orSupportedUntil(@Nullable LocalDate day, LocalDate today) {
     return day == null
