@@ -40,8 +40,8 @@ final class ApiCheck {
   }
 
   /**
-   * Checks that the classes use only the API of Java 8, except where they are marked {@code
-   * @AsWritten}.
+   * Checks that the classes use only the API of Java 8, except where they are marked
+   * {@code @AsWritten}.
    *
    * @throws IllegalArgumentException with one line for each use of a newer API
    */

@@ -155,7 +155,7 @@ public final class CapturedObjects {
    * one that is reported, or a server that started later takes over.
    *
    * @param stopping the object that the hook has captured. If it is null or of another class than
-   * the servers, it does not show which server stops, so all count as stopped
+   *     the servers, it does not show which server stops, so all count as stopped
    */
   public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
     var slot = runningSlot;

@@ -63,7 +63,7 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
    * Creates the counter for one hook.
    *
    * @param isDue tests whether the hook may count yet: a profile can make it wait until another
-   * hook has fired
+   *     hook has fired
    * @param opener opens the package of a class to this code
    */
   public CountingHook(

@@ -135,7 +135,7 @@ final class Members {
    * none.
    *
    * @throws ReadingFailed if the class is a proxy and does not itself declare the instance field,
-   * since the real value is then in the proxy's target
+   *     since the real value is then in the proxy's target
    */
   @Nullable Field find(Class<?> start, boolean isStatic, String name) {
     for (var type : Types.of(start)) {

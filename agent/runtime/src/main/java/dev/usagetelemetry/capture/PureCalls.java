@@ -38,8 +38,8 @@ final class PureCalls {
    *
    * @param receiver the class of the target object, or the class with the static method
    * @throws ReadingFailed if the method returns nothing or a resource, if it is a JDK method that
-   * is static or not on the allow-list, if its name is that of an action and it is no field's
-   * accessor, or if an argument has a URL
+   *     is static or not on the allow-list, if its name is that of an action and it is no field's
+   *     accessor, or if an argument has a URL
    */
   static void require(Method method, Class<?> receiver, Object[] arguments) {
     if (!isReader(method, receiver)) {

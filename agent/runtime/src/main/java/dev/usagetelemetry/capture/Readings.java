@@ -205,7 +205,7 @@ public final class Readings {
    * an alternative whose captured object is lost.
    *
    * @param canRevealText whether the value is sent as a number or a version; this then fails if it
-   * was computed from a text or may be an IP address
+   *     was computed from a text or may be an IP address
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {

@@ -46,8 +46,8 @@ final class TextValue {
    * address or a list of names. Booleans, enums, classes and numbers never do.
    *
    * @param toUtility whether a static method gets the argument. Only then does an object of a
-   * server's own class count, since an instance method answers from its own state: {@code
-   * cluster.isSuspected(member)}
+   *     server's own class count, since an instance method answers from its own state: {@code
+   *     cluster.isSuspected(member)}
    */
   static boolean mayContainText(Object argument, boolean toUtility) {
     return !(argument instanceof Boolean

@@ -53,7 +53,7 @@ public final class UnreadApplications {
    * applications' code, so it must run on a thread that may hang.
    *
    * @param newcomers the applications that are tried for the first time; those that have already
-   * ended need no reading
+   *     ended need no reading
    * @param reader returns the values of one application; empty if it has ended
    * @return all values so far, including those of earlier calls that failed or timed out
    * @throws ReadingFailed if an application fails, or has gone without ever being read

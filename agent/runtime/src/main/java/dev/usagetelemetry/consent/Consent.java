@@ -173,9 +173,9 @@ public sealed interface Consent {
    *
    * @param by the variable, setting or unreadable source that counts as the opt-out
    * @param unclearOptOuts the sources whose value is neither true nor false; each counts as an
-   * opt-out
+   *     opt-out
    * @param hasDeclinedOptIn whether an opt-in is required here and {@code by} is an environment
-   * variable
+   *     variable
    */
   record OptedOut(Statement by, List<String> unclearOptOuts, boolean hasDeclinedOptIn)
       implements Consent {
@@ -293,7 +293,7 @@ public sealed interface Consent {
    *
    * @param statements the values of settings and opt-out variables, from all sources so far
    * @param settings with the endpoint and the organization's policy, which may forbid sending or
-   * supply a missing opt-in, but never overrules an opt-out
+   *     supply a missing opt-in, but never overrules an opt-out
    * @param profile the id of the profile that reports
    * @param question the request for an opt-in if {@link #isOptInRequired}; else null
    * @param now in milliseconds since 1970; the setting {@code until} takes effect at midnight UTC

@@ -117,7 +117,7 @@ public final class ConsentState {
    * Decides whether the messages of a product may be sent now.
    *
    * @param fields the fields that would be sent; if null, an opt-in that is limited to a specific
-   * set of fields does not count
+   *     set of fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(with(readStatements(reporting)), reporting, fields);
@@ -185,7 +185,7 @@ public final class ConsentState {
    * another product.
    *
    * @param recorded the names of the opt-out variables where the message was made, first the one
-   * that operators were told to use
+   *     that operators were told to use
    */
   public synchronized Consent decideForRecorded(
       String profile, Collection<String> recorded, OptIn.Fields fields) {

@@ -73,8 +73,8 @@ public record Identity(
    * Returns who collects data about which product, for a server that has started.
    *
    * @param isStandalone whether the server's own main class has started it, so that a framework or
-   * a container is not described as part of another server. One that has application
-   * configurations, as Spring Boot does, is described so even then
+   *     a container is not described as part of another server. One that has application
+   *     configurations, as Spring Boot does, is described so even then
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());

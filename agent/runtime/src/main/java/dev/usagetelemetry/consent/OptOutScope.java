@@ -131,7 +131,7 @@ final class OptOutScope {
    * message: its own telemetry switch and, for a component (a library), its opt-out variables.
    *
    * @param asksConfigurations whether to read application configurations too; false once nothing is
-   * sent anyway
+   *     sent anyway
    */
   List<Statement> aboutEmbedded(
       ProfileHeader embedded,

@@ -250,7 +250,7 @@ public final class ProductVariables {
    * CI}) must not count as an opt-in.
    *
    * @param names names of the product; if the opt-out variable lacks {@code TELEMETRY_OPTOUT}, the
-   * result is made from the first usable name
+   *     result is made from the first usable name
    */
   static String optInOf(String optOutVariable, String... names) {
     var variables = new ArrayList<String>(1);

@@ -49,7 +49,7 @@ public final class DebugFile {
    * Returns the debug log in this file, which need not exist yet.
    *
    * @throws UnusableFile if its folder does not exist, if it holds something else, or if the host
-   * application uses it, for example as a standard stream
+   *     application uses it, for example as a standard stream
    */
   public static DebugFile in(File file) throws UnusableFile {
     if (Presence.of(file.getAbsoluteFile()) != Presence.NOT_THERE) {

@@ -112,7 +112,7 @@ final class Dormant implements ClassFileTransformer {
    * setting, an earlier copy of the agent or an already loaded class requires it.
    *
    * @param allArguments the arguments of each copy of the agent so far. A mistake in this copy's
-   * arguments keeps all copies off, so it has to be found before another copy sees a server
+   *     arguments keeps all copies off, so it has to be found before another copy sees a server
    */
   static Dormant watch(
       String arguments, Instrumentation instrumentation, List<String> allArguments) {

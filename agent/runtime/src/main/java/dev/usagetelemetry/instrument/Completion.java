@@ -35,7 +35,7 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
    * {@code CompletableFuture}.
    *
    * @param captured the object that the hook captured; if that is the future itself, the future's
-   * value is captured instead
+   *     value is captured instead
    * @param last the callback that the previous call returned; null at first
    * @return the new callback, or {@code last} if none was added
    */

@@ -61,7 +61,7 @@ public interface SignalReceiver {
    *
    * @param placed the hooks that are in place
    * @param unavailable the hooks that could not be placed, usually because the class lacks their
-   * method
+   *     method
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 

@@ -81,7 +81,7 @@ public final class LedgerFiles {
    * same time, it tries again for about a fifth of a second.
    *
    * @throws UnusableFile if a file is not a regular file, is too long for a ledger or cannot be
-   * read
+   *     read
    */
   public List<LedgerLine> lines() throws UnusableFile {
     for (var tries = 1; ; tries++) {

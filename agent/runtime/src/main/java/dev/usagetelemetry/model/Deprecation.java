@@ -4,7 +4,7 @@ package dev.usagetelemetry.model;
  * Marks the feature that a field measures as deprecated. This does not change what is sent.
  *
  * @param token the deprecated value, if the field has a fixed list of values; empty for the whole
- * field
+ *     field
  * @param removal the version that removes the feature; empty if that is not decided
  * @param instead a sentence on what to use instead; may be empty
  */

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param className the fully qualified name of the class that declares the method
  * @param method the method's name, {@code <init>} for a constructor
  * @param parameters the parameter part of the descriptor, {@code (Ljava/lang/String;I)}, or empty
- * if any parameters match
+ *     if any parameters match
  * @param condition what must hold for the hook to fire; null if there is no condition
  * @param requiredSlot the slot of another hook of this profile that must have fired before; empty
- * if there is none
+ *     if there is none
  * @param slot the name under which the object or the count is kept: the capture's name in the
- * profile
+ *     profile
  * @param effect what the hook does to its slot
  * @param meaning what the event says about the server
  * @param label the word under which a counter counts this place; usually empty
@@ -75,7 +75,7 @@ public record Hook(
    * @param tested the value to test
    * @param kind how the value is tested
    * @param operand the expected text, or the name under which the expected object was captured;
-   * empty for a future
+   *     empty for a future
    */
   public record Condition(Taken tested, Kind kind, String operand) {
 
@@ -96,7 +96,7 @@ public record Hook(
    *
    * @param argument 1 for the first, or {@link #THIS}, or {@link #RETURN}
    * @param fields the path of fields to read from there when the hook fires, such as {@code
-   * options.workers}; empty for the value itself
+   *     options.workers}; empty for the value itself
    */
   public record Taken(int argument, String fields) {
     public static final int THIS = 0;

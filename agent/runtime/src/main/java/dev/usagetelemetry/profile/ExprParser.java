@@ -56,7 +56,7 @@ final class ExprParser {
    * Parses the text of one expression.
    *
    * @param names the names of the profile's captured objects and named expressions, which the
-   * expression may use
+   *     expression may use
    */
   static Expr parse(String text, Set<String> names) throws ProfileException {
     if (text.length() > MAX_LENGTH) {

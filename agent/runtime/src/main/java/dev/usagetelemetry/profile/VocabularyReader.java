@@ -17,7 +17,7 @@ final class VocabularyReader {
    *
    * @param keys the field's keys, of which {@code of} and {@code else} are used
    * @param source the value of the key that names the type: expressions, or conditions with their
-   * tokens
+   *     tokens
    * @param states whether to accept only the node states that all profiles share
    */
   static Vocabulary read(Keys keys, Jsonc source, boolean states) throws ProfileException {

@@ -34,7 +34,7 @@ final class StartMethods {
    * start.
    *
    * @param isAlone whether no known server reports in this JVM; only then does a missing class
-   * count, besides a missing method
+   *     count, besides a missing method
    */
   boolean areMissing(boolean isAlone, String mainClass) {
     var hasLoadedCode = server != null && server.hasLoadedCode();

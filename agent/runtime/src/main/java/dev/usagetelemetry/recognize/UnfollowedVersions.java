@@ -34,8 +34,8 @@ public final class UnfollowedVersions {
    * version.
    *
    * @param reporting the server that reports, or null. If it is a product, the result is empty,
-   * since other products are its libraries. If it is a framework or a container, a product is
-   * listed only if the class that would signal its start is loaded
+   *     since other products are its libraries. If it is a framework or a container, a product is
+   *     listed only if the class that would signal its start is loaded
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param ids how long its ids last
  * @param rotation any text; changing it changes all pseudonyms at once; may be empty
  * @param hasReceipt whether each message has its own random id, so that somebody can ask to delete
- * it
+ *     it
  */
 public record Detail(Precision precision, Ids ids, String rotation, boolean hasReceipt) {
 

@@ -35,7 +35,7 @@ final class MachineFacts {
    * that are unknown.
    *
    * @param dataDirectories where the server keeps its data, whose volumes are measured; if null,
-   * the directory in which the process was started is used
+   *     the directory in which the process was started is used
    * @param asked the optional facts that the profile wants besides the facts of every message
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {

@@ -15,18 +15,19 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Turns a server's ids into pseudonyms: the HMAC-SHA-256 of the current period and the id, with a
  * key that never leaves the process.
+ *
  * <ul>
- * <li><b>The hash is keyed</b>, since ids such as "1" or a host name are guessable.
- * <li><b>The key is the cluster's own random id</b>, so that its nodes agree on pseudonyms and two
- * clusters share none. Without such an id, the key is random and lasts for the process.
- * <li><b>Periods last 90 days</b>, counted from 1970 in UTC so that all nodes change at once.
- * Nobody can follow an installation for years, or join data of different periods.
- * <li><b>The operator's rotation text</b> is hashed too, after its length, so that changing it
- * gives new ids at once.
- * <li><b>The period comes first, with a fixed length</b>, so that no crafted id collides with one
- * from another period.
- * <li><b>The result is a UUID of version 8</b> (RFC 9562, "custom"), with up to 122 bits of the
- * hash.
+ *   <li><b>The hash is keyed</b>, since ids such as "1" or a host name are guessable.
+ *   <li><b>The key is the cluster's own random id</b>, so that its nodes agree on pseudonyms and
+ *       two clusters share none. Without such an id, the key is random and lasts for the process.
+ *   <li><b>Periods last 90 days</b>, counted from 1970 in UTC so that all nodes change at once.
+ *       Nobody can follow an installation for years, or join data of different periods.
+ *   <li><b>The operator's rotation text</b> is hashed too, after its length, so that changing it
+ *       gives new ids at once.
+ *   <li><b>The period comes first, with a fixed length</b>, so that no crafted id collides with one
+ *       from another period.
+ *   <li><b>The result is a UUID of version 8</b> (RFC 9562, "custom"), with up to 122 bits of the
+ *       hash.
  * </ul>
  */
 public final class Pseudonyms {

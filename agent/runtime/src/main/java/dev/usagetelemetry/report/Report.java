@@ -44,7 +44,7 @@ public record Report(
    *
    * @param fields tests whether a field may be sent, by its key with its section
    * @param tokens tests whether a token (a listed word) may be sent, given the key of its field and
-   * the token
+   *     the token
    */
   public Report sending(Predicate<String> fields, BiPredicate<String, String> tokens) {
     BiFunction<String, MessagePart, TokenSplit> split =

@@ -125,7 +125,7 @@ public final class LateSettings {
    * has started.
    *
    * @param needsUnknownServers whether this process reports only because of the setting {@code
-   * unknown-servers}
+   *     unknown-servers}
    */
   public List<Statement> optOuts(boolean needsUnknownServers) {
     var all = new ArrayList<>(optOuts);

@@ -7,7 +7,7 @@ package dev.usagetelemetry.settings;
  * @param name the name of the variable, the property or the file; empty if the kind needs none
  * @param line the line in the file, from 1; 0 for any other source
  * @param isUnreadable whether this source names a file that cannot be read, so that an opt-out is
- * assumed
+ *     assumed
  */
 public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
 

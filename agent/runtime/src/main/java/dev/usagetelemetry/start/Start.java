@@ -46,11 +46,11 @@ public final class Start
    * Starts the agent.
    *
    * @param fromPremain five values: the transformer that is registered with the JVM; the agent's
-   * arguments, or null; the growing list of the arguments of every copy of the agent in this JVM;
-   * the agent's system properties, as they were in premain; the growing list of the arguments of
-   * the copies that were attached at run time
+   *     arguments, or null; the growing list of the arguments of every copy of the agent in this
+   *     JVM; the agent's system properties, as they were in premain; the growing list of the
+   *     arguments of the copies that were attached at run time
    * @return the transformer that instruments servers, or after a bad setting one that keeps other
-   * copies of the agent off; empty if there is neither
+   *     copies of the agent off; empty if there is neither
    */
   @Override
   public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] fromPremain) {

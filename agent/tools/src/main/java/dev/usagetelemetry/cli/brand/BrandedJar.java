@@ -52,7 +52,7 @@ final class BrandedJar {
    *
    * @param properties the vendor's settings, as a properties file
    * @param decidesWhatAServerIs whether the settings let a JVM without a profile report, so that
-   * the agent must start in every JVM
+   *     the agent must start in every JVM
    * @param files the entries to add or replace, by name
    */
   BrandedJar(

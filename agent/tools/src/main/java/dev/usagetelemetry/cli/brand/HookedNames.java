@@ -35,7 +35,7 @@ final class HookedNames {
    * Returns the class file of {@code Dormant} with the names of the classes that this index hooks.
    *
    * @param index the lines of the hook index. If it is empty or has too many names, the agent
-   * starts fully in every JVM.
+   *     starts fully in every JVM.
    */
   static byte[] replaceIn(byte[] classFile, Collection<String> index) {
     var all = HookLineWriter.classNames(index);

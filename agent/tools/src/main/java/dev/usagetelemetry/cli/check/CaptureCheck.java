@@ -31,7 +31,7 @@ final class CaptureCheck {
    * the given versions.
    *
    * @param causes instead receives the captures that no version has, so that their fields are not
-   * reported one by one
+   *     reported one by one
    */
   static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
     var check = new CaptureCheck(versions, causes, new ArrayList<>());

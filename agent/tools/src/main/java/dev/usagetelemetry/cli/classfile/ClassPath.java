@@ -52,7 +52,7 @@ public record ClassPath(
    *
    * @param remarks receives a line for each entry that does not exist, and is therefore skipped
    * @throws Command.Failed if there are entries but none exists, or if one is neither a file nor a
-   * folder
+   *     folder
    */
   public static List<Path> places(String classPath, PrintWriter remarks) {
     var places = new ArrayList<Path>();

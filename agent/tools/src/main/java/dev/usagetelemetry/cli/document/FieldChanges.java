@@ -48,7 +48,7 @@ record FieldChanges(FieldSet old, FieldSet now) {
    * The change of one field.
    *
    * @param ways for {@link Kind#CHANGED}, whether its list of possible words has grown or shrunk,
-   * or its type has changed
+   *     or its type has changed
    * @param detail the text that follows the field's key in a document
    */
   record Change(Kind kind, List<Kind> ways, String key, String detail) {

@@ -25,7 +25,7 @@ final class Overrides {
    * The overrides that have to be counted along with a method.
    *
    * @param methods the overrides; without a doubt, each call counts at exactly one of them or at
-   * the method itself
+   *     the method itself
    * @param doubt why some calls would be missed or counted twice, or null if the count is exact
    */
   record Found(List<MethodCode> methods, @Nullable String doubt) {}

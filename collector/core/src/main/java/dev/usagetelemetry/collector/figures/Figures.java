@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param made the day on which the figures were computed
  * @param threshold the number of installations that a group needs to be shown
  * @param fleet a table of all products side by side; null if small groups are hidden or no product
- * is active
+ *     is active
  * @param products the products that have, or once had, enough installations
  * @param inventory the figures of all products together; null if there is no active product
  * @param notes sentences about data that is missing from these figures

@@ -21,27 +21,30 @@ import org.jspecify.annotations.Nullable;
  * A view of a product's messages that assigns each message to its installation. A message is
  * <em>linked</em> if ids that survive a restart identify its installation. Besides the stored
  * columns, a row has these:
+ *
  * <ul>
- * <li>{@code _linked}: whether the message is linked. If not, nothing connects the message with
- * another day.
- * <li>{@code _installation}: a number for the installation, valid until the ids change. An unlinked
- * message has a number of its own.
- * <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at least
- * and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of a cluster of three.
- * <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a lower
- * bound of their installations.
- * <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The number
- * of different slots, plus the shares of the nodes without a slot, is a lower bound too, and is
- * exact up to that many clusters. Unlike an exact distinct count, it costs little more than a sum.
- * <li>{@code _short_lived}: whether the installation had been up for less than a day, and was seen
- * on no other day. Soon after a change of ids, {@link Returners} are exempt.
- * <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
- * <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
- * <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with these
- * ids.
- * <li>{@code _began}: whether that node had been up for less than a day on its first day.
- * <li>{@code _current_day}: the last day of a linked node that still belongs to its installation,
- * and NULL for a node that has left.
+ *   <li>{@code _linked}: whether the message is linked. If not, nothing connects the message with
+ *       another day.
+ *   <li>{@code _installation}: a number for the installation, valid until the ids change. An
+ *       unlinked message has a number of its own.
+ *   <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at
+ *       least and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of a
+ *       cluster of three.
+ *   <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a
+ *       lower bound of their installations.
+ *   <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The
+ *       number of different slots, plus the shares of the nodes without a slot, is a lower bound
+ *       too, and is exact up to that many clusters. Unlike an exact distinct count, it costs little
+ *       more than a sum.
+ *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
+ *       seen on no other day. Soon after a change of ids, {@link Returners} are exempt.
+ *   <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
+ *   <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
+ *   <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with
+ *       these ids.
+ *   <li>{@code _began}: whether that node had been up for less than a day on its first day.
+ *   <li>{@code _current_day}: the last day of a linked node that still belongs to its installation,
+ *       and NULL for a node that has left.
  * </ul>
  */
 public final class Messages {

@@ -13,12 +13,13 @@ import java.time.LocalDate;
  * stay the same.
  *
  * @param installations one row for each installation. The mask {@code days} has a bit for each day
- * with a report, and {@code old_days} for each day on which a node had been up for a day. {@code
- * older} says whether a node was started before the period. {@code weight} is the number of
- * installations that the row counts as, and {@code short_lived} is judged by the finished days
+ *     with a report, and {@code old_days} for each day on which a node had been up for a day.
+ *     {@code older} says whether a node was started before the period. {@code weight} is the number
+ *     of installations that the row counts as, and {@code short_lived} is judged by the finished
+ *     days
  * @param nodes one row for each node, with the columns that {@link Messages} adds to its messages
  * @param hasUnlinkedIds whether a message may have ids, and so a list of peers, although they do
- * not identify its installation
+ *     not identify its installation
  */
 record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
 

@@ -17,7 +17,7 @@ public record Users(Part all, Part reporting, Part users) {
    *
    * @param seen the installations that ids identify across days, plus all other nodes
    * @param size the number in the unit of the figure, in which a node may be a fraction of an
-   * installation
+   *     installation
    * @param installations a lower bound of the number of installations
    */
   public record Part(long seen, double size, double installations) {

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param schemas the text of each JSON Schema, by product id
  * @param components the display names, by id, of software that reports only as part of another
- * product
+ *     product
  * @param profiles further facts about all of them, by id
  */
 public record BuiltIns(

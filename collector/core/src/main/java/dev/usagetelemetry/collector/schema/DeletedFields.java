@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  * are neither stored nor shown.
  *
  * @param names dotted paths such as {@code configuration.engine}. A name also covers everything
- * below it
+ *     below it
  */
 public record DeletedFields(List<String> names) {
   public static final DeletedFields NONE = new DeletedFields(List.of());

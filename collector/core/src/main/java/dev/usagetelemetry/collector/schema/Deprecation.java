@@ -6,7 +6,7 @@ import java.util.List;
  * A feature that a product's vendor plans to remove.
  *
  * @param path the path of a field or of a tally (counts by name), optionally followed by one listed
- * value or name
+ *     value or name
  * @param fields the fields that show the feature's use: one field, or all counters of a tally
  * @param word the value that shows the use if the field's values are words, and otherwise empty
  * @param removal the version that removes the feature; empty if that is not decided

@@ -8,7 +8,7 @@ import java.util.Locale;
  * checked for advisories and support like a component.
  *
  * @param id the product's id and the library's name, such as {@code spring-boot:log4j}, because two
- * vendors may use one name for different libraries
+ *     vendors may use one name for different libraries
  * @param packages the library's package URLs (purls)
  */
 public record Library(String id, String name, SchemaField field, List<String> packages) {

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * One field of a product's messages.
  *
  * @param path the field's keys, unique within its product. If a later release changed the field's
- * type, the earlier field has a suffix, as in {@code timeout_seconds}
+ *     type, the earlier field has a suffix, as in {@code timeout_seconds}
  * @param about the description; empty if the schema has none
  * @param words the allowed values; empty if the schema lists none
  * @param meaning what the number, or each number in a map, measures
  * @param isListed whether the field is an entry in a tally (counts by name) or a list (versions by
- * name). If the message has that tally or list, a missing entry means "none", not "unknown"
+ *     name). If the message has that tally or list, a missing entry means "none", not "unknown"
  * @param sentAs the field's JSON path in a message
  */
 public record SchemaField(

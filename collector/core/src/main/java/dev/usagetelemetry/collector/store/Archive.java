@@ -192,7 +192,7 @@ public final class Archive {
    * waits for it, because a page without that day would look complete.
    *
    * @return null if the file is gone, as after its conversion to Parquet, or if the day is not over
-   * and another process is writing it
+   *     and another process is writing it
    */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {

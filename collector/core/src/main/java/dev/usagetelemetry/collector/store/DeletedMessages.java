@@ -30,7 +30,7 @@ final class DeletedMessages {
    * receipts matches every message.
    *
    * @param beforeDay with {@code beforePosition}, limits a deletion without a receipt to messages
-   * that had already arrived: those of earlier days, and those at earlier Kafka offsets
+   *     that had already arrived: those of earlier days, and those at earlier Kafka offsets
    */
   private record Entry(
       List<String> product,

@@ -30,7 +30,7 @@ final class OpenDayCopies {
    *
    * @param rows the number of rows of the day's DuckDB file that were copied
    * @param source a stamp that changes if the day's DuckDB file or a permanent Parquet file is
-   * replaced
+   *     replaced
    * @param files the copy's files, by product id
    */
   private record Copy(long rows, String source, Map<String, Path> files) {}

@@ -78,7 +78,7 @@ public final class Grouping {
    * Hides the small groups of a chart that shows a single day.
    *
    * @param blurredBefore the group whose number was approximate on the day before, which is
-   * preferred for that again
+   *     preferred for that again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
     return breakdown(rounder, hidden(rounder), blurredBefore);

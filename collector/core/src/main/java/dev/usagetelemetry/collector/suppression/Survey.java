@@ -48,7 +48,7 @@ public final class Survey {
    * anyway: a hidden group counts as unknown, with the upper limit of its size.
    *
    * @param completeness whether the list covers all members. The sum is also incomplete if any part
-   * is
+   *     is
    */
   public static Survey sum(List<Survey> parts, Completeness completeness) {
     var yeses = shown(parts, part -> part.yes);

@@ -209,7 +209,8 @@ final class Outputs {
         var rows = original.orElseThrow().path("rows");
         // Only the page has the bar of a rest that is too small for a number.
         for (var at = chart.path("rows").size() - 1; at >= 0; at--) {
-          var hasNoNumber = chart.path("rows").get(at).valueStream().skip(1).allMatch(JsonNode::isNull);
+          var hasNoNumber =
+              chart.path("rows").get(at).valueStream().skip(1).allMatch(JsonNode::isNull);
           if (text(chart, "kind").equals("BARS") && hasNoNumber) {
             assertThat(chart.path("installations").path(at).isNumber()).isFalse();
             chart.withArrayProperty("rows").remove(at);

@@ -85,7 +85,9 @@ public record Chart(
     return new Chart(id, title, words, kind, columns, rows, numbers, labels);
   }
 
-  /** Returns a copy of a bar chart without the bar "other" if that bar is too small for a number. */
+  /**
+   * Returns a copy of a bar chart without the bar "other" if that bar is too small for a number.
+   */
   public Chart withoutHiddenBar() {
     var shown =
         IntStream.range(0, rows.size())

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param removal the version that removes the feature; empty if that is not decided
  * @param instead what to use instead; may be empty
  * @param among the unit that is counted: "installations", or "nodes" if messages do not reveal
- * which nodes belong together
+ *     which nodes belong together
  * @param weeks the last seven days, followed by up to seven earlier weeks
  * @param periods the last 7, 30 and 90 days, as far as they are stored
  * @param lastUse null if no stored message shows a use
  * @param uncounted the short-lived users outside the total, if they are the only users of the last
- * seven days
+ *     seven days
  */
 public record DeprecatedFeature(
     String feature,

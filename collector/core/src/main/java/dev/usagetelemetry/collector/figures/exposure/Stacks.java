@@ -235,7 +235,7 @@ public final class Stacks {
    * Counts the nodes or installations that run any of the given combinations of versions.
    *
    * @param days selects installations by the day on which they were short-lived, which is null for
-   * a long-lived one
+   *     a long-lived one
    */
   private Headcount count(CountingUnit among, BitSet stacks, Predicate<@Nullable LocalDate> days) {
     var nodes = 0L;

@@ -90,9 +90,9 @@ public record Inventory(
    * @param inside for a component, the id of the product that contains it
    * @param java null if small groups are hidden
    * @param securityUnknown the nodes that do not report whether they are insecure. Null for a
-   * component, and null if small groups are hidden
+   *     component, and null if small groups are hidden
    * @param insecure the insecure nodes. Null in the same two cases, and instead of zero if the
-   * security of some nodes is unknown
+   *     security of some nodes is unknown
    */
   public record Item(
       String product,
