@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,11 +61,12 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
         widths[column] = Math.max(widths[column], shown(line.get(column)).length());
       }
     }
+    var areNumbers = IntStream.range(0, widths.length).mapToObj(this::isNumber).toList();
     var text = new StringBuilder();
     for (var line : lines) {
       var cells = new StringBuilder();
       for (var column = 0; column < widths.length; column++) {
-        var side = isNumber(column) ? "%" : "%-";
+        var side = areNumbers.get(column) ? "%" : "%-";
         cells.append(
             (side + Math.max(1, widths[column]) + "s  ").formatted(shown(line.get(column))));
       }
