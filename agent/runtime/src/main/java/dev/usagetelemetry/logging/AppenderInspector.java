@@ -52,8 +52,8 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   }
 
   /**
-   * Returns the best reach among the appenders that are attached to a logger or nested in another
-   * appender.
+   * Returns whether a person could read the event in a log file or on a console, through any
+   * appender attached to this logger or appender. The best result counts.
    */
   final Reach ofAttached(Object attachable) throws ReflectiveOperationException {
     var attached = Reflected.call(attachable, appenders);

@@ -28,8 +28,9 @@ final class Descriptors {
   private Descriptors() {}
 
   /**
-   * Returns how far a text gets that is written to {@link FileDescriptor#out} or {@link
-   * FileDescriptor#err}.
+   * Returns whether anybody can read standard output or standard error: {@code CONSOLE} if so, even
+   * if the stream is redirected to a file, and {@code NOBODY} if not. Outside Linux, it returns
+   * {@code CONSOLE_OR_NULL_DEVICE} unless the null device can be ruled out.
    */
   static Reach ofStandardStream(FileDescriptor descriptor) {
     if (!OpenFiles.isSupported()) {

@@ -75,8 +75,9 @@ final class Log4j2Event {
   }
 
   /**
-   * Returns the package prefix of Log4j, up to {@code core}. A server may have relocated its copy
-   * of Log4j, and the logger may be a subclass.
+   * Returns the prefix before {@code core.Logger} in the name of the logger's class or of a
+   * superclass. That is {@code org.apache.logging.log4j.} unless a server has relocated its copy of
+   * Log4j.
    */
   private static String packageOf(Object logger) throws ClassNotFoundException {
     for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {

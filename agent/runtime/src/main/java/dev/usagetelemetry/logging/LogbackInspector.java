@@ -112,8 +112,9 @@ final class LogbackInspector extends AppenderInspector {
   }
 
   /**
-   * Returns how far the event gets through a sifting appender. That is unknown until the first
-   * event with this key has created the nested appender.
+   * Returns whether a person could read the event after a {@code SiftingAppender}, which passes it
+   * to a nested appender chosen by a key such as an MDC value. The result is unknown if that
+   * appender does not exist yet, or if the server's own code computes the key.
    */
   private Reach ofSifting(Object sifting) throws ReflectiveOperationException {
     var discriminator = Reflected.get(sifting, "getDiscriminator");

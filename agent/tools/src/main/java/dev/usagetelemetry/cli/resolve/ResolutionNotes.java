@@ -43,8 +43,9 @@ public final class ResolutionNotes {
   public final ComparisonCheck comparisons = new ComparisonCheck();
 
   /**
-   * Returns the operands that this version lacks, except those that the profile guards with {@code
-   * exists}.
+   * Returns the optional operands, such as one side of {@code or}, that name a class or member
+   * which this version of the server lacks, by their text. It leaves out operands that the profile
+   * tests with {@code exists}.
    */
   public Map<String, Missing> skippedOperands() {
     var skipped = new LinkedHashMap<String, Missing>();

@@ -72,7 +72,10 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
         .orElse(Support.UNKNOWN);
   }
 
-  /** Returns the date of the oldest version list, or empty if no list was given. */
+  /**
+   * Returns the date of the oldest downloaded list of versions, or of the user's oldest list if
+   * none is a download. The result is empty if no list was given.
+   */
   public Optional<AsOf> supportAsOf() {
     return Optional.ofNullable(versions).flatMap(ReleasedVersions::asOf);
   }

@@ -54,9 +54,9 @@ public final class Grouping {
   }
 
   /**
-   * Hides the small groups on all days of a chart at once. If any day hides a group, one number is
-   * made approximate on the days without "other" too. Otherwise a step in the line would reveal on
-   * which day a few installations were there.
+   * Merges each day's small groups into "other". If "other" is too small to show on some day, the
+   * count of a small named group is made approximate on every day that shows no "other". Otherwise
+   * a step in the line would reveal on which day the few installations were there.
    */
   static <K> Map<K, Breakdown> ofDays(Rounder rounder, Map<K, Map<String, Headcount>> days) {
     var groupings = new LinkedHashMap<K, Grouping>();

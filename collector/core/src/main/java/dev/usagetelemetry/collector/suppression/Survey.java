@@ -122,7 +122,10 @@ public final class Survey {
     return no.share;
   }
 
-  /** Returns whether it is certain that nobody answers yes. */
+  /**
+   * Returns whether certainly none of the surveyed nodes, installations or services has the
+   * property: there is at least one, each answers no, and no message is missing.
+   */
   public boolean isAllClear() {
     return yes().isNobody();
   }
