@@ -30,9 +30,9 @@ public final class UsageTelemetryDispatcher
   private UsageTelemetryDispatcher() {}
 
   /**
-   * Registers the agent's callbacks for hooks and for questions. Only the agent can create an
-   * instance, since {@code java.lang} is open to it alone. Method handles would load 4 more classes
-   * in each server.
+   * Registers the agent's callbacks for instrumented methods and for queries from the command line.
+   * Only the agent can create an instance, since {@code java.lang} is open to it alone. Method
+   * handles would load 4 more classes in each server.
    */
   @Override
   public void accept(BiConsumer<Integer, Object[]> receive, Consumer<String> answer) {
@@ -111,7 +111,7 @@ public final class UsageTelemetryDispatcher
         answer.accept(question);
       }
     } catch (Throwable unanswered) {
-      // The command line finds an empty answer file, and the host application sees nothing.
+      // The host application must see no error. The querying command finds an empty answer file.
     }
   }
 }

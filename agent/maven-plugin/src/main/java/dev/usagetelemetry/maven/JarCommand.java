@@ -28,7 +28,6 @@ final class JarCommand {
     arguments.add(parameter.toString());
   }
 
-  /** Adds an option, unless its value is null. */
   void option(String option, @Nullable Object value) {
     if (value != null) {
       arguments.add(option + "=" + value);

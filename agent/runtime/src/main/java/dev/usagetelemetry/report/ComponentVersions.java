@@ -84,7 +84,8 @@ final class ComponentVersions {
   }
 
   /**
-   * Replaces the results of the version tasks in {@code parts} with the section {@code components}.
+   * Replaces the separately read version of each embedded product in {@code parts} with one
+   * section, {@code components}.
    *
    * @return each version that runs, including those for which the section has no room
    */

@@ -38,7 +38,6 @@ final class ControlGroups {
     this.root = root;
   }
 
-  /** Returns whether a container runtime has created one of this process's control groups. */
   boolean areOfAContainer() throws IOException {
     return CONTAINER_GROUP.matcher(list()).find();
   }
@@ -51,11 +50,10 @@ final class ControlGroups {
     try {
       return CONTAINER_LOOKALIKE.matcher(list()).find();
     } catch (IOException unreadable) {
-      return false; // OSHI cannot have read the groups' names either.
+      return false; // OSHI cannot read the groups either, so it was not misled.
     }
   }
 
-  /** Returns whether systemd has started the process as a service. */
   boolean areOfAService() throws IOException {
     return SERVICE_GROUP.matcher(list()).find();
   }

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Detail(Precision precision, Ids ids, String rotation, boolean hasReceipt) {
 
-  /** Returns a copy of an exact message, reduced to this level of detail. */
   Message of(Message exact) {
     return exact.with(this::reduced);
   }

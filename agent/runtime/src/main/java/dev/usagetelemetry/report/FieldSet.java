@@ -137,8 +137,8 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Returns this set without the agent's own fields that later releases added, such as the Java
-   * version, if that smaller set has the given name; otherwise empty. This finds an earlier set
+   * Returns this set without the built-in fields that later releases added, such as the Java
+   * version, if that smaller set's hash is {@code name}; otherwise empty. This finds an earlier set
    * even in a jar that has no history of its sets.
    */
   public Optional<FieldSet> before(String name) {

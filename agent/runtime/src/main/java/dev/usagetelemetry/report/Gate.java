@@ -125,10 +125,10 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /**
-   * Maps each name that the profile lists to its version, under its token (its key in the message).
-   * A missing key means that the server lacks the item, so an unreadable version is sent as {@code
-   * 0.0.0}. If two names share a token, the first with a version counts. But a library in two
-   * versions gets {@code 0.0.0}, since one version could hide a vulnerability of the other.
+   * Returns the version of each plug-in or library that the profile lists, by its name in the
+   * message. A missing key means "not installed", so an unreadable version becomes {@code 0.0.0}.
+   * Of two plug-ins with one key, the first with a version counts. A library in two versions gets
+   * {@code 0.0.0}, since one could hide a vulnerability of the other.
    */
   private static MessagePart versionByToken(Reading.Versions reading) {
     Map<String, Value.Version> versions = new TreeMap<>();

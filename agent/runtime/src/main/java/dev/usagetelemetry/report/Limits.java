@@ -65,7 +65,7 @@ final class Limits {
     return smallest == Oshi.NO_LIMIT ? 0 : smallest;
   }
 
-  /** Returns whether the operator has told the JVM how many processors to use. */
+  /** Returns whether a JVM option sets the number of processors. */
   private static boolean isCountStated() {
     try {
       return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

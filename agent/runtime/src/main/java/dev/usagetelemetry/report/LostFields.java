@@ -18,8 +18,8 @@ final class LostFields {
   private final Set<String> named = new HashSet<>();
 
   /**
-   * Returns the names of the fields that are missing for the first time because their captured
-   * object is gone.
+   * Returns the fields that are missing because the server's object behind them was garbage
+   * collected, except those returned before.
    *
    * @param parts the values that were read for the message
    * @param needsGoneObject tests a field, given its top-level key in the message

@@ -25,7 +25,6 @@ final class MachineFacts {
 
   private MachineFacts() {}
 
-  /** Reads one fact about the machine, or returns null if it is unknown. */
   private interface Source {
     @Nullable Value read() throws IOException;
   }
@@ -69,8 +68,8 @@ final class MachineFacts {
   }
 
   /**
-   * Returns the machine facts that a profile's messages may have but this section lacks, each with
-   * the reason.
+   * Returns the keys of the profile's {@code environment} fields that {@code known} lacks, each
+   * with a general explanation.
    */
   static Map<String, String> missingIn(MessagePart.Section known, Profile profile) {
     var unknown = new LinkedHashMap<String, String>();
@@ -117,7 +116,6 @@ final class MachineFacts {
     return name.map(Value.Token::new).orElse(null);
   }
 
-  /** Reads one fact and adds it. If the reading fails, only this fact is missing. */
   private void add(String key, Source fact) {
     try {
       var value = fact.read();

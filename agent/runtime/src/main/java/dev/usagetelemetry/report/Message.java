@@ -52,11 +52,10 @@ public record Message(Map<String, MessagePart> parts) {
 
   interface Change {
     /**
-     * Changes a value, or removes it.
+     * Returns the replacement for a value, or null to remove it.
      *
      * @param key the value's key with its section, such as {@code cluster.nodeState}; a list of
-     *     members or a tally counts as one value
-     * @return null to remove the value
+     * members or a tally counts as one value
      */
     @Nullable MessagePart of(String key, MessagePart value);
   }

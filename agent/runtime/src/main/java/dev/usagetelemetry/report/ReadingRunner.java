@@ -59,13 +59,15 @@ final class ReadingRunner {
     return results;
   }
 
-  /** Returns whether an earlier reading of this name has not returned yet. */
   boolean isStuck(String name) {
     var earlier = underWay.get(name);
     return earlier != null && !earlier.isDone();
   }
 
-  /** Runs one reading, and returns why it failed; null if it has added its result. */
+  /**
+   * Runs one task with a timeout and puts its value into {@code results}. Returns why it failed, or
+   * null on success.
+   */
   private <T> @Nullable String read(
       String name, Callable<T> reading, long nanos, Map<String, T> results) {
     if (isStuck(name)) {

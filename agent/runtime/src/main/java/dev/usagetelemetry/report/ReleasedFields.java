@@ -22,8 +22,8 @@ public final class ReleasedFields {
   private ReleasedFields() {}
 
   /**
-   * Finds the product's released set of fields that had this name, under any settings for precision
-   * and ids.
+   * Finds the set of message fields with this name (a hash) among the product's earlier releases,
+   * under any settings for precision and ids.
    */
   public static Optional<FieldSet> find(String product, String name) {
     return all(product).stream()

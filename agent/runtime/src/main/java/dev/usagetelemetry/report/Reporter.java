@@ -194,8 +194,9 @@ public final class Reporter {
   }
 
   /**
-   * Returns, for a preview, why operands of the profiles' expressions were skipped and why the
-   * pseudonym key is not used. Finding out reads the server again, and so has a timeout.
+   * Returns, for a preview, why optional operands in the profiles' expressions were skipped, and
+   * why the server's key for hashing ids is not used. This reads the server again, and so has a
+   * timeout.
    */
   private Map<String, String> unused(Readings own, List<Embedded> others) {
     Callable<Map<String, String>> reading =
@@ -224,8 +225,8 @@ public final class Reporter {
   }
 
   /**
-   * Returns the versions of the components and libraries that the last report found, each version
-   * once.
+   * Returns the distinct versions of the embedded products and libraries that the last message
+   * found in the server.
    */
   public List<RunningVersion> inside() {
     return inside;
@@ -235,7 +236,10 @@ public final class Reporter {
     return deprecated.inUse();
   }
 
-  /** Reads only the fields that can show a deprecated feature, and returns what is newly in use. */
+  /**
+   * Returns the deprecated features that the server has begun to use since the last check or
+   * message. Reads only the fields that can show one.
+   */
   public List<DeprecatedUse> newlyDeprecated() {
     synchronized (runner) {
       var others = embedded.apply(Occasion.DEPRECATIONS);
@@ -322,9 +326,6 @@ public final class Reporter {
     return new PartResult(span.map(Value.Uptime::new), Map.of(), Map.of());
   }
 
-  /**
-   * Returns a task for each entry of the message, which reads it from the product that provides it.
-   */
   private Map<String, Callable<PartResult>> readingsOf(
       Map<String, Profile.Entry> entries, Readings own, List<Embedded> others, boolean explains) {
     var pseudonyms = new Lazy<>(() -> pseudonyms(own));
@@ -340,8 +341,8 @@ public final class Reporter {
   }
 
   /**
-   * Returns the reader of the component that adds this key to the message, or else the server's own
-   * reader.
+   * Returns the reader of the embedded product that adds this key to the message, or else {@code
+   * own}.
    */
   private Readings readingsFor(String key, Readings own, List<Embedded> others) {
     return others.stream()
@@ -352,7 +353,6 @@ public final class Reporter {
         .orElse(own);
   }
 
-  /** Returns a task for each top-level part of a message, which reads that part. */
   private Map<String, Callable<PartResult>> readings(
       Readings readings, List<Embedded> others, ComponentVersions components, boolean explains) {
     var all = readingsOf(entries(others), readings, others, explains);

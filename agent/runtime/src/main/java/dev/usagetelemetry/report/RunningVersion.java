@@ -23,8 +23,8 @@ public record RunningVersion(String id, String name, String version, List<String
   }
 
   /**
-   * Returns the libraries that run or may run. A library is left out only if a list of versions was
-   * read and lacks it.
+   * Returns the version of each of the profile's libraries, {@code 0.0.0} if it is unknown. A
+   * library is left out only if the server's list of versions was read and lacks it.
    */
   static List<RunningVersion> ofLibraries(List<Library> libraries, Map<String, MessagePart> parts) {
     var running = new ArrayList<RunningVersion>();

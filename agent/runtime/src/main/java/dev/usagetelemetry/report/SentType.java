@@ -5,7 +5,9 @@ import dev.usagetelemetry.model.FieldType;
 /** The type of a field, together with how the settings reduce its value before it is sent. */
 public record SentType(FieldType type, Reduction reduction) {
 
-  /** How the settings make a value reveal less. */
+  /**
+   * How the privacy settings make a sent value reveal less: by rounding it, or by short-lived ids.
+   */
   public enum Reduction {
     NONE,
     COARSE,
@@ -13,7 +15,7 @@ public record SentType(FieldType type, Reduction reduction) {
     OF_ONE_RUN
   }
 
-  /** Returns whether both types are the same, apart from the tokens that they list. */
+  /** Returns whether both types are the same, ignoring their lists of allowed words. */
   public boolean differsOnlyInTokensFrom(SentType other) {
     return hasKindOf(other) && reduction == other.reduction;
   }

@@ -15,8 +15,8 @@ final class SizeLimits {
   private SizeLimits() {}
 
   /**
-   * Truncates a list of members or a tally of versions that is too long, and records in {@code
-   * leftOut} what was cut.
+   * Truncates a list of cluster members, or of counts by version, that is too long for a message,
+   * and records in {@code leftOut} what was cut.
    */
   static MessagePart apply(String key, MessagePart part, Map<String, String> leftOut) {
     if (part instanceof MessagePart.Members all && all.states().size() > MAX_MEMBERS) {

@@ -27,8 +27,8 @@ public interface CycleListener {
   }
 
   /**
-   * Called for a notice that has been logged, now or at an earlier start. {@link #ended} is called
-   * afterward.
+   * Called, before {@link #ended}, for a notice (such as a security advisory) that has been logged,
+   * now or at an earlier start.
    */
   default void noticed(String notice) {}
 

@@ -22,8 +22,8 @@ public interface MessageSender {
   Consent consent();
 
   /**
-   * Returns the consent decision without temporary failures to read a product's telemetry switch.
-   * The disclosure describes this decision.
+   * Returns the consent decision that the startup notice to the operator describes. It ignores
+   * temporary failures to read a product's own telemetry switch.
    */
   default Consent lastingConsent() {
     return consent();
@@ -46,7 +46,8 @@ public interface MessageSender {
   Report report() throws Exception;
 
   /**
-   * Returns whether a setting has restricted the messages since {@link #report} was last called.
+   * Returns whether the settings have reduced the allowed detail since the last {@link #report}, so
+   * that its message must not be sent.
    */
   default boolean isLastReportTooDetailed() {
     return false;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TelemetryLoop implements Runnable {
 
-  /** The time from one start or stop of the server to the next. Compared by identity. */
+  /** A period in which the server is either running or stopped. Compared by identity. */
   private static final class Phase {
     final boolean serving;
     final boolean last;
@@ -82,7 +82,7 @@ public final class TelemetryLoop implements Runnable {
     this.swallowed = swallowed;
     this.sender = sender;
     this.listeners = List.copyOf(listeners);
-    // The server started when the ticker began: messages due since then still get sent.
+    // Time 0 is the server's start, so a message that has become due since then is still sent.
     this.phase = new Phase(true, false, 0);
   }
 
@@ -167,8 +167,8 @@ public final class TelemetryLoop implements Runnable {
   }
 
   /**
-   * Returns when the first message after a given time is due, which may already be in the past;
-   * never while the server is stopped.
+   * Returns when the first message after {@code after} is due, in nanoseconds since the server's
+   * start, which may be in the past; {@link Ticker#NEVER} while the server is stopped.
    */
   private long nextDue(Phase now, long after) {
     return now.serving ? schedule.nextAfter(after) : Ticker.NEVER;

@@ -22,8 +22,8 @@ final class AsciiLocale {
   private AsciiLocale() {}
 
   /**
-   * Recovers a text whose non-ASCII letters the JVM could not decode from its bytes in {@code
-   * /proc}, and removes its accents. Returns the text unchanged if the bytes are not found.
+   * Repairs a setting whose non-ASCII letters the JVM could not decode, by reading its raw bytes
+   * from {@code /proc}, and removes its accents. Returns it unchanged if the bytes are not found.
    */
   static String readable(String garbled) {
     for (var table : List.of("/proc/self/environ", "/proc/self/cmdline")) {

@@ -47,8 +47,8 @@ public final class BadSetting extends Exception {
   }
 
   /**
-   * Returns the message with another source named in it, such as a command-line option. A message
-   * about a file's content names no source, and is returned unchanged.
+   * Returns the error message with {@code source}, such as a command-line option, named as the
+   * setting's origin. A message about a file's content is returned unchanged.
    */
   public String messageIn(String source) {
     return (key.isEmpty() ? line : printable(LogLine.BAD_SETTING, key, source, problem)).body();

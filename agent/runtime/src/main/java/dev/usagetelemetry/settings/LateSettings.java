@@ -57,8 +57,8 @@ public final class LateSettings {
           late.exactSource(),
           BadSetting.printable(
               line, late.key(), late.origin().exact(), Key.variableOf(late.key())));
-      // Ignoring a different endpoint stops all sending, except when two copies of the agent each
-      // have an endpoint from the operator. A vendor's endpoint is only a default.
+      // An endpoint that came too late stops all sending, unless it comes from another copy of the
+      // agent and this copy has an endpoint from the operator. A vendor's is only a default.
       if (late.key().equals(Key.ENDPOINT)
           && inEffect != null
           && (!isOfAnotherCopy || inEffect.authority() == Authority.VALUE_ONLY)) {
@@ -76,8 +76,8 @@ public final class LateSettings {
       withoutUnknownServers = late;
     }
     try {
-      // The package "consent" acts on the first three cases. A configuration file needs no action,
-      // since its lines come here one by one.
+      // The package "consent" acts on an opt-out, a declined opt-in and a demand for an opt-in. A
+      // configuration file needs no action, since its lines come here one by one.
       return late.optsOut()
           || late.declines()
           || (late.key().equals(Key.CONSENT) && Brand.requiresOptIn(late.value()))

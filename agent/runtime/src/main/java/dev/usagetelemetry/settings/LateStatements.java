@@ -91,8 +91,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns a setting that requires an opt-in if the jar of any copy of the agent in this JVM
-   * requires one or is damaged; otherwise an empty list.
+   * Returns the setting {@code consent=opt-in} if the jar of any copy of the agent in this JVM
+   * requires an opt-in or is damaged; otherwise an empty list.
    */
   public static List<Statement> inJarsOfCopies() {
     return anyJarRequiresOptIn()

@@ -110,7 +110,7 @@ public final class SettingValues {
 
   /**
    * Returns the files that a setting lists. They are separated as in a class path, since paths may
-   * contain blanks. A comma or semicolon separates too if there is no file with this name.
+   * contain blanks. An entry that is no existing file is also split at commas and semicolons.
    */
   public static List<File> files(Statement statement) throws BadSetting {
     List<File> files = new ArrayList<>(0);

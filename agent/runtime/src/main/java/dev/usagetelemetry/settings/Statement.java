@@ -36,14 +36,13 @@ public record Statement(String key, String value, Origin origin, Authority autho
   }
 
   /**
-   * Returns the opt-out that is assumed if this statement names a file that cannot be read, since
-   * the file may have opted out.
+   * Returns an opt-out from the same source. It is assumed when this setting names an unreadable
+   * file, which may have opted out.
    */
   public Statement unreadable() {
     return new Statement(Key.OPTOUT, "true", origin.unreadable(), authority);
   }
 
-  /** Returns whether this statement can set the value of its setting. */
   boolean hasEffect() {
     return !value.isEmpty() && (authority == Authority.FULL || authority == Authority.VALUE_ONLY);
   }
@@ -82,7 +81,7 @@ public record Statement(String key, String value, Origin origin, Authority autho
         && origin.kind() != Origin.Kind.UNREADY_PRODUCT_SETTING;
   }
 
-  /** Returns whether this statement refuses the opt-in, as {@code optin=false} does. */
+  /** Returns whether this is the setting {@code optin} with a clear "no", such as {@code false}. */
   public boolean declines() {
     return key.equals(Key.OPTIN) && Typed.saysNo(value);
   }
@@ -114,13 +113,11 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return new BadSetting(key, origin, problem.concat(commentHint()));
   }
 
-  /** Returns the warning that this statement replaces an earlier value of its key. */
   LogText repeated() {
     return BadSetting.printable(LogLine.SETTING_REPEATED, key, origin.exact())
         .followedBy(commentHint());
   }
 
-  /** Returns the warning that an item in this statement's list can never match. */
   LogText uselessItem(String item, String expected) {
     return BadSetting.printable(LogLine.USELESS_POLICY_ITEM, key, origin.exact(), item, expected)
         .followedBy(commentHint());
@@ -132,7 +129,6 @@ public record Statement(String key, String value, Origin origin, Authority autho
         : "";
   }
 
-  /** Parses an endpoint URL that is this statement's value or a part of it. */
   Endpoint endpoint(String url) throws BadSetting {
     try {
       return Endpoint.of(url);

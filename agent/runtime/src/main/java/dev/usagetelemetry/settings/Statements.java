@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Statements {
 
-  /** The key of a statement for {@link Key#POLICY_PROPERTY}, which is no setting. */
+  /**
+   * The key under which the system property {@code usage.telemetry.policy} is recorded, although it
+   * is no valid setting.
+   */
   static final String POLICY = "policy";
 
   private final List<Statement> all = new ArrayList<>();
@@ -147,7 +150,7 @@ public final class Statements {
     return notes;
   }
 
-  /** Returns all statements, in the order of precedence. */
+  /** Returns all settings from all sources, in the order of precedence. */
   public List<Statement> all() {
     return new ArrayList<>(all);
   }

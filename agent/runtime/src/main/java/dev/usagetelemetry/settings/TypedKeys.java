@@ -47,8 +47,8 @@ public final class TypedKeys {
   }
 
   /**
-   * Returns whether a setting concerns consent, so that an unclear value must never be read as
-   * permission to send.
+   * Returns whether the key is {@code optout}, {@code optin}, {@code consent} or {@code privacy},
+   * whose unclear value must never be read as permission to send.
    */
   static boolean isAboutConsent(String key) {
     return key.equals(Key.OPTOUT)

@@ -31,15 +31,16 @@ final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
   }
 
   /**
-   * Returns whether the hook should count calls yet: the hook that must fire before it, if any, has
-   * fired.
+   * Returns whether the hook may count calls: it waits for no other hook, or that hook has fired.
    */
   @Override
   public boolean test(Hook hook) {
     return server.isDue(hook);
   }
 
-  /** Opens the package of a class whose field the hook reads. */
+  /**
+   * Opens a class's package to the agent, so that a hook can read the class's fields by reflection.
+   */
   @Override
   public void accept(Class<?> type) {
     Modules.open(instrumentation, type);

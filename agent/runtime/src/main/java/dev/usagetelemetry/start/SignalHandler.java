@@ -85,8 +85,9 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Records that a hook could not be placed. If the hook counts calls, its counter becomes unknown,
-   * unless the method only forwards to another method, which the counter's other hooks may count.
+   * Records that a hook's method could not be instrumented. If the hook counts calls, its counter
+   * becomes unknown, unless the method only forwards to another, which the counter's other hooks
+   * may count.
    */
   @Override
   public void refused(Hook hook, Placement.Refused why) {
@@ -234,10 +235,10 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Returns whether the agent must keep alive an object that a hook has captured as its first or
-   * latest, other than at a stop. That is not needed with only the built-in profiles and a server
-   * that is not on the class path: the launcher or container that started the server keeps it
-   * alive.
+   * Returns whether to hold a strong reference to the first or latest object that a hook captures.
+   * False for a stop hook. Also false with the plain jar and only built-in profiles if the system
+   * class loader did not load {@code host}: the server's launcher or container then keeps the
+   * object alive.
    */
   private boolean needsKeeping(Hook hook, Class<?> host) {
     var settings = context.settings();

@@ -67,7 +67,7 @@ public final class Start
     return refusal;
   }
 
-  @SuppressWarnings("unchecked") // Awakening passes exactly these types.
+  @SuppressWarnings("unchecked") // The caller fills the array with exactly these types.
   private Optional<AwakeAgent> started(
       Instrumentation instrumentation, @Nullable Object[] fromPremain) {
     var registered = (ClassFileTransformer) fromPremain[0];

@@ -38,10 +38,7 @@ record IpNetwork(InetAddress address, int prefix) {
         && networkBits(other).equals(networkBits(address));
   }
 
-  /**
-   * Returns an address's network prefix: the leading bits that all addresses of this range have in
-   * common.
-   */
+  /** Returns the leading {@code prefix} bits of an address. */
   private BigInteger networkBits(InetAddress of) {
     var bytes = of.getAddress();
     return new BigInteger(1, bytes).shiftRight(bytes.length * 8 - prefix);
@@ -65,7 +62,7 @@ record IpNetwork(InetAddress address, int prefix) {
     }
   }
 
-  /** Parses the length of a prefix; -1 for anything else. */
+  /** Parses a decimal number from 0 to {@code max}; -1 for anything else. */
   private static int number(String digits, int max) {
     var number = digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
     return number <= max ? number : -1;

@@ -9,7 +9,8 @@ public sealed interface Outcome {
   /**
    * The endpoint answered with a 2xx status.
    *
-   * @param notices empty if nobody has asked for them, or if the answer has none
+   * @param notices the advisories and support dates in the answer; empty if it has none or none
+   * were requested
    */
   record Delivered(Optional<Notices> notices) implements Outcome {
 
@@ -34,7 +35,10 @@ public sealed interface Outcome {
       return failure.toString();
     }
 
-    /** Returns whether any other message would fail now, too. */
+    /**
+     * Returns whether sending other messages now is pointless too: this failure is temporary, and
+     * the endpoint asked for a pause or the message cannot have caused it.
+     */
     public boolean concernsAllMessages() {
       return !isFinal && (retryAfterSeconds.isPresent() || !failure.mayBeDueToTheMessage());
     }

@@ -59,7 +59,7 @@ final class ProxyExclusions {
     }
     String host = entry;
     int colon = entry.indexOf(':');
-    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // Several colons mean IPv6.
+    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // IPv6 has several colons.
     if (hasPort) {
       host = entry.substring(0, colon);
       if (!entry.substring(colon + 1).equals(Integer.toString(endpoint.port()))) {

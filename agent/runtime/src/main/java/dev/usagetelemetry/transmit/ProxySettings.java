@@ -101,7 +101,6 @@ final class ProxySettings {
     return excluded ? direct : byVariable(proxy);
   }
 
-  /** Returns {@code user:password} for a proxy, or null if no setting has a password for it. */
   private @Nullable String credentialsFor(Route.Tunnel proxy) {
     for (String prefix : PROPERTY_PREFIXES) {
       String credentials = credentialsInProperties(prefix);
@@ -116,9 +115,9 @@ final class ProxySettings {
         return named.credentials();
       }
     }
-    // Use a user and password that have no host property of their own. The https.proxy pair applies
-    // to whichever proxy HTTPS takes. Any other pair might be meant for another proxy, so it
-    // applies only if no other proxy is set.
+    // Fall back to user and password properties whose prefix has no host property. Those of
+    // https.proxy apply to whichever proxy HTTPS takes. Any others might be meant for another
+    // proxy, so they apply only if no other proxy is set.
     for (String prefix : PROPERTY_PREFIXES) {
       String credentials = credentialsInProperties(prefix);
       if (credentials != null
@@ -170,10 +169,6 @@ final class ProxySettings {
     return own.isEmpty() ? all : own;
   }
 
-  /**
-   * Returns whether a proxy URL has the scheme {@code socks}, {@code socks4}, {@code socks5h} or
-   * that of any later version.
-   */
   private static boolean isSocks(String proxy) {
     return proxy.regionMatches(true, 0, "socks", 0, "socks".length()) && proxy.contains("://");
   }

@@ -100,7 +100,6 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     return new ResponseHead(statusIn(lines.get(0)), lines, whole);
   }
 
-  /** Parses the status code from a status line such as {@code HTTP/1.1 204 No Content}. */
   private static int statusIn(String line) throws SendingException {
     boolean isStatusLine =
         line.length() >= 12

@@ -7,7 +7,8 @@ sealed interface Route {
   record Direct() implements Route {}
 
   /**
-   * Through a tunnel of an HTTP proxy, so that the proxy sees the host and nothing else.
+   * A connection through a tunnel of the HTTP proxy at this host and port. The proxy sees the
+   * endpoint's address and nothing else.
    *
    * @param credentials {@code user:password}, if a setting has them for this proxy
    */
@@ -32,6 +33,9 @@ sealed interface Route {
     }
   }
 
-  /** The proxy that is set cannot be used, and a direct connection would bypass it. */
+  /**
+   * No connection is made: the configured proxy cannot be used, and a direct connection would
+   * bypass it.
+   */
   record Unusable() implements Route {}
 }

@@ -136,8 +136,8 @@ public final class AgentContext {
   }
 
   /**
-   * Returns the consent decision for the disclosure: it ignores temporary failures to read a
-   * product's telemetry switch.
+   * Returns the consent decision that the startup notice to the operator describes. It ignores
+   * temporary failures to read a product's own telemetry switch.
    */
   Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));

@@ -75,8 +75,9 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Returns whether the vendor built this jar to require an opt-in. The schema of such a jar tells
-   * its collector that a list may lack tokens that are newer than the opt-in.
+   * Returns whether the vendor built this jar to require an opt-in; false if the jar is unreadable.
+   * Only such a jar's schema tells the collector that a list may lack entries that are newer than
+   * the opt-in.
    */
   private static boolean jarAsksFirst() {
     try {
@@ -87,8 +88,8 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Finds the field set with this name that an earlier jar sent. Such a jar included the fields of
-   * every component (a library with a profile), and its vendor may not have recorded the set with
+   * Finds the set of message fields with this name (a hash) as an earlier jar sent it: with the
+   * fields of every library that has a profile. The vendor may not have recorded that set with
    * {@code brand --since}.
    */
   private Optional<FieldSet> ofEarlierJar(String name) {

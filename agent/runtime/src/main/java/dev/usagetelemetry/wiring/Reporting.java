@@ -83,8 +83,9 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * Returns how long the ids in messages can last, going by the profiles. If only a component (a
-   * library that may start later) has ids, the server's own pseudonym key decides that.
+   * Returns how long the ids in messages can last: as the server's profile says. If only an
+   * embedded library's profile has ids, they last 90 days if the server's profile has a {@code
+   * pseudonymKey}, and otherwise until the process ends.
    */
   private Ids idsOfProfiles() throws IOException {
     if (header.ids() == Ids.NONE) {

@@ -83,7 +83,10 @@ final class Reports {
         .alsoLeavingOut(new HookStates(server).missingCaptures());
   }
 
-  /** Returns whether a setting has restricted the messages since {@link #next} was last called. */
+  /**
+   * Returns whether the settings have reduced the allowed detail since {@link #next} made the last
+   * message.
+   */
   boolean isLastTooDetailed() {
     return !detail().equals(detailOfLastReport);
   }

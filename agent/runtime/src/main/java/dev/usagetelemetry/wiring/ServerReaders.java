@@ -83,8 +83,9 @@ final class ServerReaders {
   }
 
   /**
-   * Makes the readings flag a version that a distributor has repackaged. Skipped if the profile is
-   * the operator's or a vendor's jar names it, since its author may be that distributor.
+   * Makes the reader flag the server's version if it is a distributor's repackaged build. Skipped
+   * if the profile is the operator's or a vendor's jar names it, since its author may be that
+   * distributor.
    */
   private Readings markingDistributors(Profile profile, Readings readings) {
     if (!context.profiles().customIds().contains(profile.id())
@@ -143,7 +144,7 @@ final class ServerReaders {
 
   /**
    * Returns whether a field is marked as deprecated in the server's profile, or in the profile of a
-   * component that may still start in the server.
+   * library that could add fields to its messages.
    */
   boolean haveDeprecatedFields() throws IOException {
     return hasMarks(context.profiles().get(server.profile()))

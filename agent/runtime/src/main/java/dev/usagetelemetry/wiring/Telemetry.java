@@ -120,8 +120,9 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Prints a line for each product in this JVM whose start the agent cannot detect in its version.
-   * A vendor's jar for specific products prints nothing.
+   * Prints a line for each other product in this JVM whose start the agent cannot detect in its
+   * version. Prints nothing in a vendor's jar for specific products, or if another copy of the
+   * agent reports.
    */
   private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
     if (context.settings().brandedFor().isEmpty() && !context.hasGivenWay()) {

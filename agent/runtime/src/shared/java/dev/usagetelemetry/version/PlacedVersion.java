@@ -117,17 +117,17 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
   }
 
   /**
-   * Returns whether this version has fewer than three numbers and begins the longer version, as
-   * {@code 10.1} may be 10.1.30 cut short.
+   * Returns whether this version may be {@code longer} cut short, as 10.1 for 10.1.30: it has fewer
+   * than three numbers, and {@code longer} begins with them.
    */
   public boolean mayStandFor(PlacedVersion longer) {
     return length < USUAL_NUMBERS && isBeginningOf(longer);
   }
 
   /**
-   * Returns whether this version may be cut short, as {@code 10.1} for 10.1.30, so that it is
-   * unclear whether a range of versions includes it. Three numbers are a whole version, unless
-   * {@code first} has more.
+   * Returns whether it is unclear if a range includes this version, because the version may be cut
+   * short, as 10.1 for 10.1.30, and the range begins or ends within 10.1.x. Three numbers are a
+   * whole version, unless {@code first} has more.
    *
    * @param first the start of the range; null if it has none
    * @param end the end of the range; null if it has none
@@ -169,7 +169,6 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
     return Arrays.hashCode(parts);
   }
 
-  /** Returns the version as it was written. */
   @Override
   public String toString() {
     return text;

@@ -15,7 +15,6 @@ public final class BuiltIn {
 
   private BuiltIn() {}
 
-  /** Returns the ids of all built-in profiles, sorted. */
   public static List<String> ids() {
     return Objects.requireNonNull(OwnJar.text("/profiles.index"))
         .lines()

@@ -132,7 +132,6 @@ public final class Commands {
     }
   }
 
-  /** Returns the class of each command, by the command's name. */
   static Map<String, Class<?>> all() {
     var all = new LinkedHashMap<String, Class<?>>();
     for (var type : declared(Commands.class).subcommands()) {

@@ -6,9 +6,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Writes documents from the Mustache templates in the folder {@code documents} of the resources.
- */
 public final class Documents {
 
   /**
@@ -57,7 +54,6 @@ public final class Documents {
         .execute(values);
   }
 
-  /** Returns the text of a file in the resource folder {@code documents}. */
   public static String read(String name) {
     return Objects.requireNonNull(OwnJar.text("/documents/" + name), name);
   }

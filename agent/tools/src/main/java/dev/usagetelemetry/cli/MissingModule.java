@@ -36,10 +36,6 @@ public final class MissingModule {
     return message(module);
   }
 
-  /**
-   * Returns the JDK module of the class that the failure names, or null if it names no class of a
-   * known module.
-   */
   static @Nullable String in(@Nullable Throwable failure) {
     for (var cause = failure; cause != null; cause = cause.getCause()) {
       var text = String.valueOf(cause.getMessage()).replace('/', '.');

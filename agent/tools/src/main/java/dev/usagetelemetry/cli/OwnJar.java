@@ -42,7 +42,6 @@ public final class OwnJar {
     return path;
   }
 
-  /** Returns the JVM option that attaches this jar as an agent. */
   public static String option() throws IOException {
     return "-javaagent:" + loadable();
   }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Signs jars with one key, by running the JDK's {@code jarsigner}. */
 final class JarSigner {
 
   private final Path keystore;

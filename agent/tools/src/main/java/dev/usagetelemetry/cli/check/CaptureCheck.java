@@ -115,8 +115,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Reports a hook that exists in no version of the server, unless it is refused, which is reported
-   * elsewhere. It is only a note if another hook can replace it.
+   * Reports a hook whose method exists in no version of the server: as a note if another hook of
+   * its capture does the same job, otherwise as an error. Refused hooks are reported elsewhere.
    */
   private void alternative(Hook hook, List<Hook> all) {
     if (isNowhere(hook) && versions.matching(resolver -> isRefused(resolver, hook)).isEmpty()) {
@@ -136,8 +136,9 @@ final class CaptureCheck {
   }
 
   /**
-   * If a working hook can replace this hook, as another version's start hook can, records that its
-   * capture may be missing. So may a capture that this hook waits for and a replacement does not.
+   * Marks a hook's capture as optional if a hook that does exist can replace it, as another
+   * version's start hook can. Does the same for each capture that this hook waits for and a
+   * replacement does not.
    */
   private void excuseIfReplaced(Hook hook, List<Hook> all) {
     var replacements =

@@ -18,8 +18,8 @@ import java.util.Set;
 final class CommonCauses {
 
   /**
-   * The missing captures and named expressions, by the reason that a field which depends on one of
-   * them gets.
+   * The captures and named expressions that no version has, keyed by the result of resolving a
+   * field that uses them.
    */
   private final Map<Missing, Cause> causes = new LinkedHashMap<>();
 
@@ -63,7 +63,10 @@ final class CommonCauses {
     expression.operands().forEach(operand -> excuse(operand, lets));
   }
 
-  /** Marks a capture as optional, because another hook can replace it. */
+  /**
+   * Marks a capture (an object that a hook takes from the server) as one that the profile can do
+   * without.
+   */
   void excuse(String slot) {
     optional.add(slot);
   }
@@ -78,8 +81,8 @@ final class CommonCauses {
   }
 
   /**
-   * Returns whether a capture or named expression that is recorded as missing explains why a field
-   * is missing. If so, counts that field as depending on it.
+   * Returns whether a field's failure to resolve is due to a capture or named expression already
+   * recorded as missing. If so, adds one to that cause's count of affected fields.
    */
   boolean explain(Missing missing) {
     var cause = causes.get(missing);
@@ -89,10 +92,6 @@ final class CommonCauses {
     return cause != null;
   }
 
-  /**
-   * Returns whether this reason is that of a capture or named expression that is recorded as
-   * missing.
-   */
   boolean isKnown(Missing missing) {
     return causes.containsKey(missing);
   }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks a tally that splits a counter by a value. It finds the texts in the tally's list that the
- * counted value can never have, such as a misspelled enum constant.
+ * Checks a field that counts calls separately for each value, such as an argument. It finds listed
+ * values that can never occur, such as a misspelled enum constant.
  */
 final class CountedTokenCheck {
 

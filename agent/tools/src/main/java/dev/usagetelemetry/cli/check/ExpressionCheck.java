@@ -44,8 +44,8 @@ final class ExpressionCheck {
   }
 
   /**
-   * Returns the findings about an expression's steps. The caller reports it if the whole expression
-   * does not resolve.
+   * Returns the problems inside an expression, such as missing operands, impossible comparisons and
+   * side effects. That the whole expression has no value is left for the caller to report.
    *
    * @param resolving resolves the expression in one version
    */
@@ -77,7 +77,8 @@ final class ExpressionCheck {
         .forEach(
             what ->
                 findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
-    // Each version lists a missing member once, so one that all versions list exists in none.
+    // Find a member that is tested with "exists" and that every version lacks. Each version lists
+    // it at most once.
     var never = noted(all, each -> each.testedWithExists).toList();
     never.stream()
         .filter(each -> Collections.frequency(never, each) == versions.size())
@@ -101,7 +102,10 @@ final class ExpressionCheck {
     return findings;
   }
 
-  /** Marks the captures and lets that this expression tests with {@code exists} as optional. */
+  /**
+   * Marks the captured objects and named expressions that this expression tests with {@code exists}
+   * as ones that the profile can do without.
+   */
   void excuseWhatIsTested(Expr expression) {
     if (expression instanceof Expr.Unary unary && unary.question() == Expr.Question.EXISTS) {
       causes.excuse(unary.of(), profile.lets());

@@ -25,7 +25,8 @@ final class OperandCheck {
   }
 
   /**
-   * Returns the findings about the operands of one expression.
+   * Reports an expression's optional operands, such as one side of {@code or}, that exist in no
+   * version of the server, and each version that lacks more of them than another.
    *
    * @param byVersion the notes of each version in which the expression has a value
    */

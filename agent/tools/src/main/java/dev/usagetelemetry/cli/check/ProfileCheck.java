@@ -69,7 +69,6 @@ public final class ProfileCheck {
     return new ProfileCheck(profile, Versions.of(profile, versions));
   }
 
-  /** Runs the check, and returns its findings. */
   public List<Finding> findings() {
     if (versions.size() == 0) {
       findings.addAll(ForbiddenSteps.in(profile));
@@ -172,8 +171,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Checks what depends on a field's type: its table of tokens, and the expressions that are read
-   * from each element of a container.
+   * Checks what only some types of fields have: a table that maps the server's values to sent
+   * words, and expressions that are read from each element of a container.
    */
   private void checkByKind(String where, FieldKind kind, List<Expr> written) {
     Element element = resolver -> resolver.elementsOf(written);
@@ -213,7 +212,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Gives the type that the word {@code it} has in an expression, for each version of the server.
+   * Gives the type of a container's current element, {@code it} in an expression, in one version of
+   * the server.
    */
   private interface Element {
     /**
@@ -234,8 +234,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Checks an array of alternative expressions. It is enough if one of them resolves in each
-   * version.
+   * Checks a list of fallback expressions. In each version of the server, one that resolves is
+   * enough.
    */
   private void checkAlternatives(String where, List<Expr> alternatives, Element element) {
     for (var alternative : alternatives) {

@@ -54,7 +54,6 @@ final class SortedCases {
             .allMatch(each -> each instanceof Jsonc.Str text && text.text().matches("[A-Z]\\w*"));
   }
 
-  /** Returns whether an object's keys are in alphabetical order, with or without regard to case. */
   private static boolean isSorted(Jsonc.Obj object) {
     var keys = List.copyOf(object.members().keySet());
     return keys.equals(keys.stream().sorted().toList())

@@ -18,10 +18,11 @@ final class SourceMethodCheck {
   private SourceMethodCheck() {}
 
   /**
-   * Returns the finding about a hook in one version of the server, if there is one.
+   * Returns an error if a hook cannot be placed in this version of the server, or a note if it
+   * would not fire exactly once for each call; otherwise empty.
    *
-   * @param alternatives the other hooks of the same capture, which may already cover the suggested
-   *     method
+   * @param alternatives the other hooks of the same capture; one that already covers the suggested
+   * method suppresses the finding
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {

@@ -21,7 +21,8 @@ final class TokenTableCheck {
   private TokenTableCheck() {}
 
   /**
-   * Returns the findings for one {@code of} table.
+   * Reports each key of a field's {@code of} table (from the server's values to sent words) that
+   * the value can have in no version.
    *
    * @param values resolves an expression to the type of the value that is looked up in the table
    */
@@ -53,8 +54,8 @@ final class TokenTableCheck {
             .toList();
     var findings = new ArrayList<Finding>();
     for (var text : whyNever.entrySet()) {
-      // It is only a note if another text maps to the same token, or if an expression is for a
-      // version that was not given.
+      // An impossible key is only a note if a possible key maps to the same word, or if one of the
+      // field's expressions resolves in none of the given versions.
       var isMistake =
           knowsAllAlternatives && !reachable.contains(table.tokens().get(text.getKey()));
       text.getValue()

@@ -31,7 +31,6 @@ final class Versions {
     this.byName = byName;
   }
 
-  /** Creates a resolver of the profile's expressions for each version. */
   static Versions of(Profile profile, Map<String, ClassFiles> classes) {
     var byName = new LinkedHashMap<String, TypeResolver>();
     classes.forEach((version, files) -> byName.put(version, new TypeResolver(profile, files)));
@@ -78,7 +77,6 @@ final class Versions {
         .toList();
   }
 
-  /** Returns the names of the versions in which an expression does not resolve. */
   List<String> without(Expr expr) {
     return matching(resolver -> isMissing(resolver, expr));
   }
@@ -88,14 +86,16 @@ final class Versions {
   }
 
   /**
-   * Returns why an expression does not resolve in the first version; if it does resolve, its text.
+   * Returns why an expression does not resolve in the server's first version, or the expression's
+   * own text if it does.
    */
   String why(Expr expr) {
     return why(all().iterator().next(), expr);
   }
 
   /**
-   * Returns why an expression does not resolve in the named version; if it does resolve, its text.
+   * Returns why an expression does not resolve in this version of the server, or the expression's
+   * own text if it does.
    */
   String why(String version, Expr expr) {
     return why(Objects.requireNonNull(byName.get(version)), expr);

@@ -64,7 +64,6 @@ final class BodyEffect extends MethodVisitor {
   private @Nullable String source;
   private @Nullable String effect;
 
-  /** Creates a scanner for one method of the class {@code name}. */
   BodyEffect(ClassFiles classes, String name, Caller caller, Callees callees) {
     super(Opcodes.ASM9);
     this.classes = classes;

@@ -66,13 +66,11 @@ public final class ClassFiles {
     return names().stream().flatMap(name -> find(name).stream());
   }
 
-  /** Returns whether any of the server's own classes has a field of this name. */
   public boolean hasField(String name) {
     return anyHasField.computeIfAbsent(
         name, any -> shapes().anyMatch(shape -> shape.fields().containsKey(name)));
   }
 
-  /** Returns whether any of the server's own classes has a method of this name. */
   public boolean hasMethod(String name) {
     return anyHasMethod.computeIfAbsent(
         name,

@@ -152,9 +152,6 @@ public record ClassPath(
     }
   }
 
-  /**
-   * Adds one entry of a jar, which may be a manifest, a class, a properties file or a nested jar.
-   */
   private void add(String name, InputStream content, Jar jar) throws IOException {
     if (name.equals(MANIFEST)) {
       jar.addManifest(new Manifest(content).getMainAttributes());

@@ -84,8 +84,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns the type of {@code map['key']}, or empty if the type cannot be a map. For several maps,
-   * the result is several values.
+   * Returns the type of {@code map['key']}, or empty if the type cannot be a map. If the type
+   * stands for several maps, as after {@code [*]}, the result stands for several values.
    */
   public Optional<JavaType> keyed(JavaType type) {
     if (type.isMany()) {
@@ -194,7 +194,6 @@ public final class DeclaredMembers {
     return several;
   }
 
-  /** Looks for a member in one class, and returns its types, or an empty set. */
   private interface Search {
     Set<JavaType> in(ClassShape shape);
   }

@@ -177,7 +177,10 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** The kind of value that a step needs. */
+    /**
+     * The kind of value that an operation in a profile's expression needs, for the error about a
+     * wrong type.
+     */
     enum Needed {
       NUMBER,
       FLAG,

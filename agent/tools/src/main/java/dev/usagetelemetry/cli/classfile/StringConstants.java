@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;
 
-/** Searches the string literals of a server's classes. */
 public final class StringConstants {
 
   /** The tag of {@code CONSTANT_String} in a class file's constant pool. */

@@ -181,12 +181,18 @@ public final class ValueTypes {
     return TEXTS.contains(type.name());
   }
 
-  /** Returns {@code found} if the operand can be a number, and otherwise a wrong-type result. */
+  /**
+   * Returns the operand's types ({@code found}) if it can be a number, and otherwise a wrong-type
+   * result. A missing operand stays missing.
+   */
   public ResolvedType number(Expr operand, ResolvedType found) {
     return only(operand, found, this::mayBeNumber, Missing.Needed.NUMBER);
   }
 
-  /** Returns {@code found} if the operand can be a boolean, and otherwise a wrong-type result. */
+  /**
+   * Returns the operand's types ({@code found}) if it can be a boolean, and otherwise a wrong-type
+   * result. A missing operand stays missing.
+   */
   public ResolvedType condition(Expr operand, ResolvedType found) {
     return only(
         operand,

@@ -104,12 +104,13 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   /** A row in the documents' table of the server's methods that the agent instruments. */
   record HookedMethod(String method, String at, String purpose) {}
 
-  /** Returns the dictionary of a profile, with the components that this jar reports. */
+  /**
+   * Describes the fields of a profile, and those of the libraries that this jar reports with it.
+   */
   public static Dictionary of(Profile profile) {
     return of(profile, BuiltIn.includedComponents());
   }
 
-  /** Returns the dictionary of a profile, with the fields of these components. */
   static Dictionary of(Profile profile, List<Profile> included) {
     var entries = entries(profile, profile.message());
     var texts = JsonMapper.shared().readTree(Documents.read("common-fields.json"));

@@ -23,17 +23,16 @@ record FieldChanges(FieldSet old, FieldSet now) {
   /** The kinds of change that {@code --fail-on} can name. */
   enum Kind {
     ADDED,
-    /** The field's type or precision has changed, or its fixed list of possible words. */
+    /** The field's type, its precision or its list of allowed words has changed. */
     CHANGED,
-    /** The field's fixed list of possible words has gained one. */
+    /** The field's list of allowed words has new entries. */
     GROWN,
-    /** The field's fixed list of possible words has lost one. */
+    /** The field's list of allowed words has lost entries. */
     SHRUNK,
     /** The field has another type, or another precision. */
     RETYPED,
     REMOVED;
 
-    /** Returns a phrase such as "queues.count was removed". */
     String of(String key) {
       return key + (this == GROWN || this == SHRUNK ? " has " : " was ") + this;
     }
@@ -53,7 +52,6 @@ record FieldChanges(FieldSet old, FieldSet now) {
    */
   record Change(Kind kind, List<Kind> ways, String key, String detail) {
 
-    /** Returns the kind of this change and its more specific kinds. */
     Stream<Kind> kinds() {
       return Stream.concat(Stream.of(kind), ways.stream());
     }

@@ -62,9 +62,8 @@ public final class MessageSchema {
     // Name the profile's id, which requests carry, because a collector may load this schema under
     // another name.
     note(document, "profile=" + profile.id());
-    // An opt-in jar may withhold tokens that the operator's consent does not cover, so the
-    // collector must know the jar's mode. For a profile that is not in this jar, that mode is not
-    // known yet.
+    // Tell the collector whether the jar requires an opt-in, since it may then withhold values that
+    // the consent does not cover. That is not known yet for a profile outside this jar.
     if (BuiltIn.ids().contains(profile.id())) {
       define(document, "consent", BuiltIn.asksFirst() ? "opt-in" : "opt-out");
     }

@@ -54,10 +54,10 @@ public final class OldFields {
   }
 
   /**
-   * Returns the keys that come from components (libraries with a profile) which neither the old nor
-   * the new jar names. Vendors' jars sent these up to 1.0.0-rc.2, so they can come and go without
-   * any change by the vendor, and must not fail {@code --fail-on}. Empty if neither jar names
-   * profiles.
+   * Returns the message keys that come from libraries whose profiles neither the old nor the new
+   * jar was branded for; empty if neither names profiles. Vendors' jars sent these keys up to
+   * 1.0.0-rc.2, so they can come and go without a change by the vendor, and must not fail {@code
+   * --fail-on}.
    */
   static Set<String> unasked(File old, Profile profile) throws IOException {
     var named = new ArrayList<>(BuiltIn.named());
@@ -109,7 +109,6 @@ public final class OldFields {
     return lines.toString();
   }
 
-  /** Returns the text of a jar entry, or an empty string if the jar lacks that entry. */
   static String text(File file, String name) throws IOException {
     try (var jar = new JarFile(file, false)) {
       var entry = jar.getEntry(name);

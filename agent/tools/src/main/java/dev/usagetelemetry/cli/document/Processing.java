@@ -93,12 +93,10 @@ public record Processing(
     return identity.product();
   }
 
-  /** Returns whether the jar sends nothing until an operator opts in. */
   boolean requiresOptIn() {
     return Consent.isOptInRequired(settings.statements().all(Key.CONSENT), settings);
   }
 
-  /** Returns the environment variable with which an operator opts in. */
   String optInVariable() {
     return identity.optInVariable(dictionary.profile().id());
   }

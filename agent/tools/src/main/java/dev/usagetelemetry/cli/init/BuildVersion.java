@@ -60,7 +60,6 @@ final class BuildVersion {
         .findFirst();
   }
 
-  /** Returns the name of the manifest attribute that holds the version. */
   Optional<String> manifestEntry() {
     var isInFileName =
         jar.entry(SPECIFICATION).filter(it -> jar.name().endsWith("-" + it + ".jar"));

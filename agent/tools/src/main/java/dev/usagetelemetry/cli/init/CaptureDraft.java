@@ -164,9 +164,9 @@ final class CaptureDraft {
   }
 
   /**
-   * Returns whether the draft must track the server's instances, because other classes inherit the
-   * same start method. That does not work if a constructor calls the start method, because an
-   * instance is captured only when its constructor returns.
+   * Returns whether the drafted profile must capture the server's instances to tell them from other
+   * classes that inherit the same start method. False if the method is static, or if a constructor
+   * calls it, since an instance is captured only when its constructor returns.
    */
   private boolean needsInstances(MethodCode method) {
     return starter.isShared(method)

@@ -9,7 +9,6 @@ package dev.usagetelemetry.cli.init;
  */
 record DraftedField(String section, String key, String json, String comment) {
 
-  /** Returns the field as a JSON member of its section. */
   String member() {
     return "\"" + key + "\": " + json;
   }

@@ -24,7 +24,6 @@ final class Product {
   private final String root;
   private final ClassFiles classes;
 
-  /** Identifies the product by any one of its classes. */
   Product(String className, ClassFiles classes) {
     this.root = ROOT_PACKAGE.matcher(className).replaceFirst("$1");
     this.classes = classes;

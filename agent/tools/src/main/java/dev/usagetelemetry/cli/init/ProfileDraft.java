@@ -80,8 +80,8 @@ public final class ProfileDraft {
   }
 
   /**
-   * Returns the captures for the start and the stop. It leaves out the stop if {@code check}
-   * rejects its hook, as it does for a generated method.
+   * Returns the JSON of the hooks for the server's start and stop. The stop is left out if none was
+   * found or {@code check} rejects it, as for a generated method.
    */
   private static String captures(CaptureDraft draft, ClassFiles classes) {
     var start = draft.start();

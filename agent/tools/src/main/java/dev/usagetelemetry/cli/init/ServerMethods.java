@@ -79,7 +79,6 @@ final class ServerMethods {
             call -> methods.stream().filter(each -> CallGraph.hasSameSignature(each.name(), call)));
   }
 
-  /** Returns a method and its overloads in the same class. */
   List<MethodCode> overloadsOf(MethodCode method) {
     var name = method.name();
     return methods.stream()
@@ -98,7 +97,7 @@ final class ServerMethods {
             other -> !classes.isA(other, server.name()) && !classes.isA(server.name(), other));
   }
 
-  /** Returns a method as a hook names it, such as {@code a.Server.stop(int)}. */
+  /** Returns a method as a profile's hook names it, such as {@code a.Server.stop(int)}. */
   static String place(MethodCode method) {
     var name = method.name();
     return parametersOf(name).stream()

@@ -86,9 +86,9 @@ record ServerStart(
   }
 
   /**
-   * Returns whether the named class has a method called {@code start} or similar, and an object to
-   * capture. A vaguer name is not enough, because a mere launcher also has methods such as {@code
-   * run}.
+   * Returns whether the start method is called {@code start}, {@code startup} or {@code
+   * startServer}, and has a server object to capture. A vaguer name is not enough, because a mere
+   * launcher also has methods such as {@code run}.
    */
   private boolean isClearlyItsOwn() {
     return isAtLeast(Evidence.USUAL_NAME) && hasObject();
@@ -108,8 +108,8 @@ record ServerStart(
   }
 
   /**
-   * Returns this start, followed by fallbacks that each drop the most likely remaining start
-   * method. There are no fallbacks if the method returns the server.
+   * Returns this guess, followed by copies that lack the first one, two, ... candidate start
+   * methods, to try in turn. There are no copies if the start method returns the server.
    */
   Stream<ServerStart> withEachCandidateFirst() {
     return IntStream.range(0, isReturned ? 1 : Math.max(starts.size(), 1))
@@ -122,7 +122,6 @@ record ServerStart(
     return isConstruction() ? "<init>" : starts.get(0).method().name().name();
   }
 
-  /** Returns whether a constructor starts the server. */
   boolean isConstruction() {
     return starts.isEmpty();
   }

@@ -75,7 +75,7 @@ final class StartSearch {
     return rankOfName(method) < Integer.MAX_VALUE || BEGINS_LIKE_A_START.matcher(method).matches();
   }
 
-  /** Returns the possible start methods, the most likely one first. */
+  /** Returns the methods that may start the server, the most likely one first. */
   List<Candidate> candidates() {
     var found = new ArrayList<Candidate>();
     for (var method : methods.all()) {

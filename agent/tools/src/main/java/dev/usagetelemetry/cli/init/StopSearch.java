@@ -91,8 +91,10 @@ final class StopSearch {
   }
 
   /**
-   * Returns an internal method such as {@code doStop} that all the innermost stop methods call, and
-   * that the server's class calls only while it stops.
+   * Returns an internal method such as {@code doStop} that every method in {@code innermost} always
+   * calls, and that the server's class calls only while it stops.
+   *
+   * @param ways all methods that stop the server
    */
   private Optional<MethodCode> sharedBy(List<MethodCode> innermost, List<MethodCode> ways) {
     var stopping = new ArrayList<>(ways);

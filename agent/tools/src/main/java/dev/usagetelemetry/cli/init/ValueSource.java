@@ -20,7 +20,6 @@ record ValueSource(
     List<ClassShape.Method> getters,
     SortedMap<String, String> fields) {
 
-  /** The role of the object within the server. */
   enum Kind {
     SERVER,
     /**
@@ -33,8 +32,8 @@ record ValueSource(
   }
 
   /**
-   * Returns the message key for a member of this object. The key of a part's member begins with the
-   * part's name, as in {@code poolMaxSize}.
+   * Returns the message key for a getter or field of this object. Unless the object is the server
+   * or its configuration, its name is the prefix, as in {@code poolMaxSize}.
    */
   String nameFor(String member) {
     var own = ProfileNames.property(member);

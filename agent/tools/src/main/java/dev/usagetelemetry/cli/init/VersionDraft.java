@@ -151,8 +151,8 @@ final class VersionDraft {
 
   /**
    * Returns whether a constant may be the version of a protocol or a dependency, such as {@code
-   * PG_COMPATIBLE_VERSION}. A constant is the server's own if its prefix occurs in the name of the
-   * server's class.
+   * PG_COMPATIBLE_VERSION}: its prefix does not occur in the name of the server's class. False for
+   * a method call.
    */
   private boolean isNamedOtherwise(String way) {
     var words = way.replaceFirst(".*\\.", "").replaceFirst("_?VERSION$", "").replace("_", "");

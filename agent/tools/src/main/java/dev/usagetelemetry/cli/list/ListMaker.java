@@ -238,10 +238,6 @@ public final class ListMaker {
     return json instanceof Jsonc.Obj object ? object.members().get(key) : null;
   }
 
-  /**
-   * Returns the string under this key, or an empty string if the key is missing or has another
-   * type.
-   */
   private static String text(Jsonc json, String key) {
     return member(json, key) instanceof Jsonc.Str string ? string.text() : "";
   }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  */
 record Listed(String name, String words, List<String> keys, boolean isDeprecated) {
 
-  /** Merges this entry with the same entry from another version of the server. */
   Listed with(Listed other) {
     var all = Stream.concat(keys.stream(), other.keys.stream()).distinct().toList();
     return new Listed(name, words, all, isDeprecated || other.isDeprecated);

@@ -51,7 +51,6 @@ final class MessageReceiver implements AutoCloseable {
     return new MessageReceiver(server, workers);
   }
 
-  /** Returns the URL for an agent's {@code endpoint}. */
   URI address() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
   }

@@ -41,9 +41,8 @@ final class ClassPathResolver {
   }
 
   /**
-   * Resolves {@code manifest(...)}.
-   *
-   * @param owner the object or class whose jar has the manifest
+   * Returns the type of {@code manifest(...)}: a string, or a missing result if the jar of {@code
+   * owner} cannot have that manifest attribute.
    */
   ResolvedType manifest(Expr.Manifest expr, ResolvedType owner) {
     if (!(owner instanceof Types types)) {
@@ -55,7 +54,7 @@ final class ClassPathResolver {
         : new Missing.NoManifestEntry(declaring.get(0), expr.key());
   }
 
-  /** Returns the class inside {@code class(...)}, or any other type unchanged. */
+  /** Returns {@code T} for the type {@code Class<T>}, and any other type unchanged. */
   private static JavaType withoutClassLiteral(JavaType type) {
     return type.name().equals("java.lang.Class") ? type.lastArgument() : type;
   }

@@ -28,7 +28,6 @@ public final class ComparisonCheck {
     merge(text, Optional.ofNullable(why));
   }
 
-  /** Adds the comparisons that were recorded for another version of the server. */
   public void addAll(ComparisonCheck others) {
     others.whyNever.forEach(this::merge);
   }

@@ -95,8 +95,8 @@ final class ConditionResolver {
   }
 
   /**
-   * Resolves {@code a is CLASS} to a boolean, unless {@code a} is missing. A missing class is only
-   * recorded for later checks.
+   * Resolves {@code a is CLASS} to a boolean, unless {@code a} is missing. If {@code CLASS} does
+   * not exist, that is only recorded for later checks.
    */
   ResolvedType is(Expr.Is expr, @Nullable ResolvedType it) {
     resolver.notes().operands.put(expr.className(), testedClass(expr.className()));
@@ -124,7 +124,10 @@ final class ConditionResolver {
     };
   }
 
-  /** Resolves {@code a exists}, which is false for a missing member, and notes such a member. */
+  /**
+   * Resolves {@code a exists}, which is always a boolean, and records if this version of the server
+   * lacks {@code a}.
+   */
   private ResolvedType exists(Expr expr, @Nullable ResolvedType it) {
     if (resolver.alternative(expr, it) instanceof Missing missing) {
       resolver.notes().testedWithExists.add(missing);
@@ -164,7 +167,8 @@ final class ConditionResolver {
     } else if (otherwise != null) {
       return resolver.operand(expr.value(), it).or(resolver.operand(otherwise, it));
     }
-    // If the tested class is missing, the condition is always false, so the value is absent.
+    // In "a if b is CLASS" without "else", a missing class makes the condition always false, so
+    // there is no value.
     return expr.condition() instanceof Expr.Is is
             && testedClass(is.className()) instanceof Missing missing
         ? missing

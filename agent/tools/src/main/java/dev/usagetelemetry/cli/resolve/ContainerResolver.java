@@ -46,7 +46,6 @@ final class ContainerResolver {
         : new Types(found);
   }
 
-  /** Resolves {@code a[*]}. */
   ResolvedType each(Expr.Each expr, @Nullable ResolvedType it) {
     var of = resolver.resolve(expr.of(), it);
     // If "a" already stands for several containers, the result has the elements of all of them.
@@ -93,7 +92,6 @@ final class ContainerResolver {
         : ConditionResolver.flagUnlessMissing(element);
   }
 
-  /** Returns the container's element types, unless the condition does not resolve for them. */
   private ResolvedType elementsWithCondition(Expr.Quantified expr, @Nullable ResolvedType it) {
     var element = elements(resolver.resolve(expr.of(), it), expr);
     if (element instanceof Missing) {
@@ -138,16 +136,12 @@ final class ContainerResolver {
     };
   }
 
-  /**
-   * Resolves {@code count} to a number if one of the types has a size, and otherwise to an error.
-   */
   private ResolvedType counted(Types types, Expr whole) {
     return types.types().stream().anyMatch(values::hasSize)
         ? Types.of(JavaType.NUMBER)
         : elements(types, whole);
   }
 
-  /** Replaces each container type with its element type, and keeps all other types. */
   ResolvedType elementsOrSelf(Types types) {
     return types.map(type -> members.element(type).orElse(type));
   }

@@ -149,8 +149,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns the classes of the hooks that signal the server's start, as far as this version has
-   * them.
+   * Returns the classes in which the profile's start hooks can capture an object in this version of
+   * the server; a missing result if there are none.
    */
   ResolvedType started(Profile profile) {
     ResolvedType all = new Missing.NoStart();
@@ -162,7 +162,10 @@ public final class HookedMethods {
     return all;
   }
 
-  /** Returns the types of the objects that the capture with this name holds in this version. */
+  /**
+   * Returns the types of the objects that the profile's hooks store under the name {@code slot}; a
+   * missing result if they store none in this version of the server.
+   */
   ResolvedType captured(Profile profile, String slot) {
     ResolvedType all = new Missing.NoCapture(slot);
     for (var hook : profile.hooks()) {
@@ -199,8 +202,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns why the hook's {@code if} condition can never be true in this method, or null if it can
-   * be true.
+   * Returns why the hook's {@code if} comparison with a literal can never be true in this method.
+   * Null if it may be true, or if the hook has no such comparison.
    */
   @Nullable String whyNever(Hook hook, Method method) {
     var condition = hook.condition();

@@ -48,8 +48,8 @@ public final class MeaningfulText {
   }
 
   /**
-   * Returns whether an argument of this type may carry a text of the server into a call. This
-   * mirrors {@code capture.TextValue}, which decides the same at run time from the actual object.
+   * Returns whether an argument of this type may pass text from the server into a call, so that the
+   * result could reveal it. Mirrors {@code capture.TextValue}, which decides this at run time.
    */
   boolean mayHoldText(JavaType type, boolean toUtility) {
     return !type.isUnknown()

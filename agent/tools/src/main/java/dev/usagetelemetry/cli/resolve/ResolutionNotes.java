@@ -58,7 +58,10 @@ public final class ResolutionNotes {
     return skipped;
   }
 
-  /** Returns whether the operand with this text has a type in this version. */
+  /**
+   * Returns whether this optional operand, such as one side of {@code or}, was resolved to a type
+   * in this version of the server.
+   */
   public boolean resolves(String operand) {
     return operands.get(operand) instanceof ResolvedType.Types;
   }

@@ -120,7 +120,10 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
         : found;
   }
 
-  /** Resolves an array of alternatives to the types of all those that resolve. */
+  /**
+   * Returns the union of the types of all fallback expressions that resolve; a missing result if
+   * none does.
+   */
   public ResolvedType firstOf(List<Expr> alternatives, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
     for (var alternative : alternatives) {
@@ -130,8 +133,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves the conditions that choose a field's value, and combines those that resolve, since the
-   * agent skips the others.
+   * Returns the union of the types of the conditions that choose a field's value. Those that do not
+   * resolve are ignored, as the agent skips them; if none does, the result is missing.
    */
   public ResolvedType anyOf(List<Expr> conditions, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
@@ -166,8 +169,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves an operand that the agent skips if it is absent, and notes the result for later
-   * checks.
+   * Returns the type of an optional operand, such as one side of {@code or}, and records it so that
+   * {@code check} can report a missing one.
    */
   ResolvedType operand(Expr expr, @Nullable ResolvedType it) {
     var found = alternative(expr, it);
@@ -176,7 +179,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves a function that parses a text, such as {@code flag(...)}, for one or several texts.
+   * Resolves a function that parses a text, such as {@code flag(...)}, to {@code result}, or to
+   * several such values for several texts. A missing argument stays missing.
    */
   ResolvedType parsedFromText(Expr text, @Nullable ResolvedType it, JavaType result) {
     if (!(resolve(text, it) instanceof Types types)) {

@@ -47,9 +47,6 @@ final class AbsentFields {
     return !message.at("/" + name.replace('.', '/')).isMissingNode();
   }
 
-  /**
-   * Returns the names of the sections and fields that {@code message} has and {@code other} lacks.
-   */
   private static List<String> onlyIn(JsonNode message, JsonNode other) {
     var names = new ArrayList<String>();
     message.forEachEntry(

@@ -63,7 +63,6 @@ abstract class AskingCommand extends Command {
     return AgentState.of(answer.at("/state").asString());
   }
 
-  /** Returns a sentence that describes the agent's state in this answer. */
   static String describe(JsonNode answer) {
     var state = stateOf(answer);
     if (state.isEmpty()) {

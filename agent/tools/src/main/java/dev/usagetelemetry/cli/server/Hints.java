@@ -62,7 +62,7 @@ final class Hints {
 
   /**
    * Returns a hint that our {@code JAVA_TOOL_OPTIONS} may have broken a script that works by
-   * itself.
+   * itself; an empty string if the command is {@code java}.
    */
   private static String ofToolOptions(TypedCommand command, Path output) throws IOException {
     if (command.isJava()) {

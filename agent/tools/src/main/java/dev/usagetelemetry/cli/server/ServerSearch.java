@@ -16,12 +16,11 @@ import tools.jackson.databind.JsonNode;
  */
 final class ServerSearch {
 
-  /** The ways in which we may get a message from the started server. */
   enum Way {
     /**
-     * Only from the temporary ledger file, to which the agent writes its messages. We attach to a
-     * JVM only after a failure, because that makes Java 21 print a warning, which would disturb
-     * {@code verify}.
+     * The server's message is read only from a temporary file that its agent writes. We attach to a
+     * JVM only after a failure, because Java 21 then prints a warning, which would disturb {@code
+     * verify}.
      */
     LEDGER,
     LEDGER_OR_QUESTION
@@ -94,7 +93,6 @@ final class ServerSearch {
         .toList();
   }
 
-  /** Returns whether any JVM of this run had the agent among its options. */
   boolean hasSeenAgent() {
     return jvms.values().stream().anyMatch(jvm -> jvm.seen().hasAgent());
   }
@@ -109,8 +107,9 @@ final class ServerSearch {
   }
 
   /**
-   * Returns why the run must be aborted, or empty if it may go on. A run is aborted if an old agent
-   * could send, or if the command has left no JVM.
+   * Returns why the user's command must be aborted: one of its JVMs has an old agent that could
+   * really send, or the command is alive but still has no JVM after a timeout. Empty if it may go
+   * on.
    */
   Optional<Cause> reasonToEnd() {
     if (couldSend()) {
@@ -142,7 +141,8 @@ final class ServerSearch {
 
   /**
    * Returns the JVMs that may be the server. It leaves out a JVM whose agent has seen no server
-   * class, such as Elasticsearch's launcher, unless that JVM has lost the user's profile.
+   * class, such as Elasticsearch's launcher, unless a script has removed the variable that names
+   * the user's profile.
    */
   private List<WatchedJvm> possibleServers(List<WatchedJvm> all) {
     return all.stream()
@@ -169,8 +169,8 @@ final class ServerSearch {
   }
 
   /**
-   * Returns what keeps the server's JVM from delivering a message. If all JVMs have ended, the last
-   * one is taken for the server, and the earlier ones for tools.
+   * Returns why the server's JVM delivers no message; empty if a JVM may still deliver one. If all
+   * have ended, the last one is taken for the server, and the earlier ones for tools.
    */
   private Optional<Cause> obstacle() {
     var candidates = new ArrayList<>(running());

@@ -52,7 +52,6 @@ final class StartedCommand {
     return process.isAlive() || (process.exitValue() == 0 && !processes.isEmpty());
   }
 
-  /** Returns whether the command has exited with 0 and left background processes. */
   boolean isInBackground() {
     return !process.isAlive() && isAlive();
   }

@@ -26,8 +26,8 @@ record StartedJvm(
     boolean hasOptOutVariable) {
 
   /**
-   * The ways in which a start script can keep its JVM from writing a message into our temporary
-   * ledger at once.
+   * How a start script has changed the settings that make its JVM write a message into our
+   * temporary file at once.
    */
   enum Change {
     NONE(""),

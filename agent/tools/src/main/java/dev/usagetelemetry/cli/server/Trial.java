@@ -110,12 +110,10 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** Returns whether any run has left a process that we could not stop. */
   boolean hasLeftProcesses() {
     return hasLeftProcesses;
   }
 
-  /** Prints a line for the user on standard error. */
   void say(String line) {
     Progress.done();
     remarks.println(ShownText.printable(line));
@@ -144,7 +142,7 @@ final class Trial implements AutoCloseable {
       Runtime.getRuntime().removeShutdownHook(atShutdown);
       mark.close();
     } catch (IllegalStateException shuttingDown) {
-      // The running shutdown hook still needs this process's coredump_filter value to find the
+      // The JVM is exiting. Leave coredump_filter as it is: our shutdown hook needs it to find the
       // started processes.
     }
   }

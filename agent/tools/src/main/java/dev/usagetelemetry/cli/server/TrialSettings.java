@@ -26,7 +26,9 @@ record TrialSettings(String agent, Path ledger) {
         LEDGER, ledger.toString());
   }
 
-  /** Returns whether one of our variables has the same value in a started process's environment. */
+  /**
+   * Returns whether a started process's environment still has the value that we gave this variable.
+   */
   boolean isKeptIn(Map<String, String> environment, String name) {
     return Objects.equals(variables().get(name), environment.get(name));
   }

@@ -41,7 +41,6 @@ record TypedCommand(List<String> words) {
 
   private static final int MAX_SCRIPT_BYTES = 256 * 1024;
 
-  /** Returns whether the command is {@code java} itself, and not a script. */
   boolean isJava() {
     return nameOf(words.get(0)).matches("javaw?");
   }
@@ -104,7 +103,6 @@ record TypedCommand(List<String> words) {
         .findFirst();
   }
 
-  /** Returns whether the command's arguments or scripts contain this text. */
   boolean mentions(String part) {
     return texts().anyMatch(text -> text.contains(part));
   }

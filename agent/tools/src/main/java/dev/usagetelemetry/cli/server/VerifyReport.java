@@ -14,7 +14,6 @@ import java.util.HexFormat;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Collects the results of the command {@code verify}, and prints them as text or JSON. */
 final class VerifyReport {
 
   /**

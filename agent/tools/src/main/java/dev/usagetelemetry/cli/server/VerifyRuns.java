@@ -37,8 +37,8 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
   }
 
   /**
-   * Runs the command with the agent. It waits up to three times as long for the first message,
-   * because a server starts much more slowly under strace.
+   * Runs the user's command with the agent for {@code time}. It waits up to three times as long for
+   * the first message, because a server starts much more slowly under strace.
    *
    * @param variables more environment variables for this run
    * @throws Command.Failed if no message comes

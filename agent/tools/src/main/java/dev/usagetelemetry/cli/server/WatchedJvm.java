@@ -63,7 +63,6 @@ final class WatchedJvm {
     return Duration.ofNanos(System.nanoTime() - firstSeen);
   }
 
-  /** Asks the JVM's agent for its status, if the poll interval has passed. */
   void askIfDue() {
     var pause = seen.change() == StartedJvm.Change.NONE ? SLOW_POLL_INTERVAL : FAST_POLL_INTERVAL;
     if (System.nanoTime() - lastAsked >= pause.toNanos()) {
@@ -105,7 +104,6 @@ final class WatchedJvm {
     }
   }
 
-  /** Returns whether the agent has reported this state in its last answer. */
   boolean isIn(AgentState state) {
     return status != null && AskingCommand.isIn(state, status);
   }
