@@ -107,9 +107,9 @@ final class ServerSearch {
   }
 
   /**
-   * Returns why the user's command must be aborted: one of its JVMs has an old agent that could
-   * really send, or the command is alive but still has no JVM after a timeout. Empty if it may go
-   * on.
+   * Returns why the run must be aborted: a JVM has an old agent that could really send, or the
+   * user's command has exited and its background processes have had no JVM for ten seconds. Empty
+   * if the run may go on.
    */
   Optional<Cause> reasonToEnd() {
     if (couldSend()) {
