@@ -65,7 +65,6 @@ public final class Answers {
     }
   }
 
-  /** Returns the answer as JSON, null if the question is unknown. */
   private @Nullable String answerTo(String question) throws IOException {
     if (!List.of("status", "preview", "explain").contains(question)) {
       return null;

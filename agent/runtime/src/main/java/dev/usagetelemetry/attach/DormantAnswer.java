@@ -20,7 +20,10 @@ import tools.jackson.core.json.JsonFactory;
  */
 public final class DormantAnswer implements BiFunction<String, Map<String, String>, String> {
 
-  /** The key in an answer which says that the JVM would report as soon as it listens on a port. */
+  /**
+   * The JSON key by which an agent that has seen no server tells the command line that this JVM
+   * would report, even without a profile, once it listens on a port.
+   */
   public static final String UNKNOWN_SERVERS = "unknownServers";
 
   /** Called by reflection from {@code entry.Question}. */
@@ -41,7 +44,7 @@ public final class DormantAnswer implements BiFunction<String, Map<String, Strin
         var inPremain = new ProcessValues.OfThisProcess(properties);
         write(Settings.read(arguments, inPremain, Brand.read()), answer);
       } catch (BadSetting reportedOnceAServerIsSeen) {
-        // With a bad setting, the answer holds only the state.
+        // If a setting is invalid, the answer to the command line holds only the state "dormant".
       }
       answer.writeEndObject();
     }

@@ -60,10 +60,6 @@ public final class ClassCode extends ClassVisitor {
     return methods;
   }
 
-  /**
-   * Returns the method that this class itself declares under that owner, name and descriptor;
-   * otherwise null.
-   */
   @Nullable MethodCode find(MethodName wanted) {
     for (var method : methods) {
       var each = method.name();

@@ -23,8 +23,8 @@ final class Forwarders {
   }
 
   /**
-   * Returns the method that a compiler-generated method finally forwards to; null if an author
-   * wrote the given method.
+   * Returns the method at the end of a chain of compiler-generated forwarding methods; null if the
+   * given method is no such forwarder.
    */
   @Nullable MethodName targetOf(MethodCode method) {
     var target = next(method);
@@ -40,9 +40,9 @@ final class Forwarders {
   }
 
   /**
-   * Returns whether a compiler-generated method only forwards to a method that its class inherits,
-   * from a class that is not public or from a trait. Each call of that method on an object of this
-   * class then goes through the forwarder.
+   * Returns whether a compiler-generated instance method forwards to another class's method with
+   * the same parameters, as for one inherited from a non-public class or a trait. Each call of that
+   * method on an object of this class then goes through the forwarder.
    */
   boolean inherits(MethodCode forwarder, MethodName target) {
     var own = forwarder.name();
@@ -87,7 +87,6 @@ final class Forwarders {
         || (method.annotations().contains("kotlin.jvm.JvmOverloads") && !hasDefaults(method));
   }
 
-  /** Returns whether the method that Kotlin generates for default arguments calls this method. */
   private boolean hasDefaults(MethodCode method) {
     var own = method.name();
     var name = own.isConstructor() ? own.name() : own.name() + DEFAULTS_SUFFIX;
@@ -136,10 +135,6 @@ final class Forwarders {
         : null;
   }
 
-  /**
-   * Returns the method's last call of a method with this name, or of any method if the name is
-   * empty; null if there is none.
-   */
   static @Nullable MethodName lastCall(MethodCode method, String name) {
     var calls = method.calls();
     for (var i = calls.size() - 1; i >= 0; i--) {

@@ -106,7 +106,6 @@ public final class MethodCode extends MethodVisitor {
     return name.isConstructor() && ownConstructors > ownInstances;
   }
 
-  /** Returns whether this method has the signature of a Kotlin {@code suspend} function. */
   boolean isSuspend() {
     return name.descriptor().endsWith("Lkotlin/coroutines/Continuation;)Ljava/lang/Object;");
   }

@@ -120,10 +120,6 @@ public final class SourceMethods {
     return body == null ? method : body;
   }
 
-  /**
-   * Returns the method of this class that the given method calls under its own name plus the
-   * suffix, or null.
-   */
   private @Nullable MethodCode twin(MethodCode method, String suffix) {
     var call = Forwarders.lastCall(method, method.name().name() + suffix);
     return call == null ? null : code.find(call);
@@ -176,8 +172,8 @@ public final class SourceMethods {
   private static boolean needsLostValue(Hook hook, Site site) {
     var losesThis = site.body().is(Opcodes.ACC_STATIC) && site.body().assignsFirstVariable();
     var condition = hook.condition();
-    // If "this" is lost, a hook that captures it merely gets nothing, but a hook that counts by it
-    // would count wrongly.
+    // If a resumed Kotlin coroutine no longer has "this", a hook that captures it merely gets
+    // nothing, but a hook that counts by it would count wrongly.
     return (hook.takesValue() && isLost(hook.valueToCapture(), losesThis && hook.counts()))
         || (condition != null && isLost(condition.tested(), losesThis));
   }

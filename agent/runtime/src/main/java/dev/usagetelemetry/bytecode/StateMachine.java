@@ -15,10 +15,6 @@ import net.bytebuddy.jar.asm.Opcodes;
  */
 public final class StateMachine extends MethodVisitor {
 
-  /**
-   * The instructions with which a suspend function's state machine begins, in the order in which
-   * they are expected.
-   */
   private enum Expected {
     TYPE_TEST,
     CREATION,

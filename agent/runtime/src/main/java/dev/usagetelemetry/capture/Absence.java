@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class Absence {
 
   /**
-   * The prefix that marks a skipped operand among the keys of absent fields. It cannot clash with a
-   * field, since no field's name has a space.
+   * The prefix of a key that names a valueless operand, such as {@code b} in {@code count(a, b)},
+   * in a preview's list of absent fields. It cannot clash with a field, since no field's name has a
+   * space.
    */
   public static final String OPERAND = "operand ";
 
@@ -58,8 +59,8 @@ public final class Absence {
   }
 
   /**
-   * Returns, for each operand that was skipped during the readings, its expression and why it had
-   * no value.
+   * Maps "operand EXPRESSION" to why it had no value, for each operand without which a value was
+   * still computed, such as {@code b} in {@code count(a, b)}.
    */
   public Map<String, String> ofSkippedOperands() {
     var reasons = new LinkedHashMap<String, String>();
@@ -94,8 +95,9 @@ public final class Absence {
   }
 
   /**
-   * Explains the alternative whose captured object is gone, since the alternatives after it were
-   * not tried; otherwise explains the last alternative.
+   * Returns why none of a field's fallback expressions has a value. Explains the first that needs a
+   * lost (as a rule, garbage collected) object, since those after it were not tried, or else the
+   * last.
    */
   private String why(List<Expr> alternatives) {
     for (var alternative : alternatives) {
@@ -132,10 +134,6 @@ public final class Absence {
     }
   }
 
-  /**
-   * Returns the operands that are evaluated before the expression itself. A condition that is
-   * evaluated for each element is not among them.
-   */
   private static List<Expr> evaluatedBefore(Expr expr) {
     var operands = expr.operands();
     return expr instanceof Expr.Quantified ? operands.subList(0, 1) : operands;

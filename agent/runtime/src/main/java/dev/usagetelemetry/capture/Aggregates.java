@@ -6,16 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Computes {@code count}, {@code sum} and the other functions over many values. */
 final class Aggregates {
 
   private Aggregates() {}
 
-  /**
-   * Applies an aggregate function.
-   *
-   * @param operands the values of the operands that are not absent, at least one
-   */
   static @Nullable Object of(Function function, List<Object> operands, Elements elements) {
     return switch (function) {
       case COUNT -> count(operands, elements);
@@ -66,10 +60,6 @@ final class Aggregates {
     return result;
   }
 
-  /**
-   * Flattens the operands into one list: each operand's elements, or the operand itself if it is
-   * not a container.
-   */
   private static List<Object> spread(List<Object> operands, Elements elements) {
     var items = new ArrayList<Object>();
     for (var operand : operands) {

@@ -57,8 +57,8 @@ public final class CapturedObjects {
   }
 
   /**
-   * Creates a view of the same objects that reads through one application's copy of an instrumented
-   * class.
+   * Creates a view of the same captured objects that looks up classes and resources through the
+   * class loader of {@code woven}, one application's copy of a hooked class.
    */
   CapturedObjects(CapturedObjects all, Class<?> woven) {
     singles = all.singles;
@@ -90,8 +90,8 @@ public final class CapturedObjects {
       }
       if (effect == Effect.DROP) {
         set.remove(object);
-        // The server itself has reported the stop, so an empty set is correct and must not count as
-        // garbage collected.
+        // The server has reported its stop, so forget the last started server too: otherwise the
+        // empty set would later pass for garbage collected.
         singles.remove(hook.slot());
       } else {
         set.add(object);
@@ -151,11 +151,11 @@ public final class CapturedObjects {
   }
 
   /**
-   * Records that a server stops, and returns whether one still runs: the stopping server is not the
-   * one that is reported, or a server that started later takes over.
+   * Records that one server instance stops. Returns true if the reported instance still runs, since
+   * another one has stopped, or if a queued instance takes over from it.
    *
-   * @param stopping the object that the hook has captured. If it is null or of another class than
-   *     the servers, it does not show which server stops, so all count as stopped
+   * @param stopping the object that the stop hook has captured. If it is null or of another class
+   * than the servers, all count as stopped
    */
   public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
     var slot = runningSlot;
@@ -222,8 +222,8 @@ public final class CapturedObjects {
   }
 
   /**
-   * If the object captured under this name has been garbage collected, returns its holder, which
-   * knows when; otherwise null.
+   * Returns the entry (with its timestamps) of the object captured under this name if that object
+   * has been garbage collected; otherwise null.
    */
   @Nullable CapturedObject findGoneObject(String slot) {
     var set = sets.get(slot);
@@ -261,10 +261,6 @@ public final class CapturedObjects {
     return woven == null ? null : woven.getClassLoader();
   }
 
-  /**
-   * Returns the single object captured under this name; null if there is none or it was garbage
-   * collected.
-   */
   @Nullable Object single(String slot) {
     var kept = singles.get(slot);
     return kept == null ? null : kept.object();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a value of the server with one in the profile, or two values of the server. */
 final class Comparing {
 
   private static final int MAX_ELEMENTS_IN_TEXT = 100;

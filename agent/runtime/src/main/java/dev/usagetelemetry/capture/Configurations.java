@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Configurations {
 
-  /** The configuration interfaces of the supported frameworks. */
   private enum Api {
     SPRING(
         "org.springframework.core.env.ConfigurableEnvironment",

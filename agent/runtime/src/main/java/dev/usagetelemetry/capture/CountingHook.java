@@ -26,14 +26,14 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   private final @Nullable LongAdder plain;
 
   /**
-   * The counter for the fast path on which every call counts by the captured enum constant;
+   * Set only if the hook counts each call under the enum constant that it captures, as a fast path;
    * otherwise null.
    */
   private final @Nullable UseCounter byConstant;
 
   /**
-   * The adders for the fast path on which every call counts by the captured value's class;
-   * otherwise null.
+   * Set only if the hook counts each call under the class of the value that it captures, as a fast
+   * path; otherwise null.
    */
   private final @Nullable ClassAdders byOwnClass;
 

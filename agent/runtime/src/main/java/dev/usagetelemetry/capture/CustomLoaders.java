@@ -19,11 +19,6 @@ final class CustomLoaders {
   private volatile boolean areSeveral;
   private volatile boolean hasSeenEarlierClasses;
 
-  /**
-   * Creates the tracker.
-   *
-   * @param jvm lists the classes that were loaded before the agent began to watch
-   */
   CustomLoaders(JvmClasses jvm) {
     this.jvm = jvm;
   }

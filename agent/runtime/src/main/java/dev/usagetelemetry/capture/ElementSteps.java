@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies {@code [*]} and the steps after it to one value or to several. */
 final class ElementSteps {
 
   private final Members members;
@@ -53,7 +52,6 @@ final class ElementSteps {
     return new ManyValues(open);
   }
 
-  /** Applies a step to a single value, or to each of several values. */
   @Nullable Object step(@Nullable Object of, Step step) {
     if (!(of instanceof ManyValues many)) {
       return of == null ? null : step.take(of);

@@ -227,9 +227,9 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   public @Nullable Object each(Expr.Each expr, @Nullable Object it) {
     var of = value(expr.of(), it);
     var inside = of == null ? null : several.elements(of);
-    // A name may already stand for several values, as with "keep": "all". [*] then goes into them
-    // if they are containers, which released profiles rely on, and otherwise leaves them as they
-    // are.
+    // A name may already stand for several values, as with "keep": "all". [*] then returns their
+    // elements if they are containers, which released profiles rely on, and otherwise the values
+    // themselves.
     return inside == null && of instanceof ManyValues && expr.of() instanceof Expr.Name
         ? of
         : inside;
@@ -335,9 +335,6 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     @Nullable Object of(Object left, Object right);
   }
 
-  /**
-   * Evaluates both operands and applies the computation. Returns null if either operand is absent.
-   */
   private @Nullable Object both(Expr.Binary expr, @Nullable Object it, Computation computation) {
     var left = value(expr.left(), it);
     var right = value(expr.right(), it);

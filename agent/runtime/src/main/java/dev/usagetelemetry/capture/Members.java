@@ -80,9 +80,6 @@ final class Members {
     return method == null ? null : invoke(method, target, arguments);
   }
 
-  /**
-   * Returns the result of a public {@code size()}; null if no such method returns a whole number.
-   */
   @Nullable Long size(Object target) {
     var method = method(target.getClass(), target, "size");
     if (method == null

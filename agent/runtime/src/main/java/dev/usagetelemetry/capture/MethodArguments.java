@@ -3,7 +3,6 @@ package dev.usagetelemetry.capture;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether the arguments in a profile fit a method's parameters, and converts them. */
 final class MethodArguments {
 
   private MethodArguments() {}
@@ -20,10 +19,6 @@ final class MethodArguments {
     return true;
   }
 
-  /**
-   * Returns whether the first parameter list matches the arguments more closely than the other
-   * list, given that both fit.
-   */
   static boolean fitCloser(Class<?>[] parameters, Class<?>[] others, @Nullable Object[] arguments) {
     for (var i = 0; i < arguments.length; i++) {
       var type = boxed(parameters[i]);
@@ -49,7 +44,6 @@ final class MethodArguments {
     return MethodType.methodType(type).wrap().returnType();
   }
 
-  /** Returns the argument, converted to the parameter's type; null if it does not fit. */
   private static @Nullable Object convert(Class<?> parameter, @Nullable Object argument) {
     var type = boxed(parameter);
     if (type.isInstance(argument)) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Adds whole numbers and compares any numbers, whatever their types. */
 final class Numbers {
 
   private Numbers() {}

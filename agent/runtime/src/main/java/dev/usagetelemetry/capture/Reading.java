@@ -61,7 +61,7 @@ public sealed interface Reading {
     }
   }
 
-  /** A text that should begin with a version. */
+  /** The server's raw text for a version field, from whose beginning the version is taken later. */
   record Version(String text) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -106,7 +106,7 @@ public sealed interface Reading {
     }
   }
 
-  /** How often each text occurs, where each text should begin with a version. */
+  /** How often each raw version text occurs among a collection's elements. */
   record VersionTally(Map<String, Long> texts) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -141,6 +141,5 @@ public sealed interface Reading {
     }
   }
 
-  /** The raw id and state of one member of a cluster. */
   record Member(String id, String state) {}
 }

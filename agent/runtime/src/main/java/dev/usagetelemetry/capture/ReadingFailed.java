@@ -19,7 +19,6 @@ public final class ReadingFailed extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** The step of the expression that failed, as the profile writes it. */
   private @Nullable String step;
 
   /**

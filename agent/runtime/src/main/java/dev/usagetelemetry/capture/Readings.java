@@ -100,7 +100,7 @@ public final class Readings {
   }
 
   /**
-   * Declares the field whose version gets the suffix {@code +build} if the server is a
+   * Sets which field holds the server's version, which gets the suffix {@code +build} in a
    * distributor's or a development build. Call this before any reading.
    */
   public void markDistributorsIn(Field version) {
@@ -151,9 +151,9 @@ public final class Readings {
   }
 
   /**
-   * Returns the value of a field's source; null if it is absent. For a list of conditions, the
-   * value is the token of the first that holds, or an empty text if none does. It is null if all
-   * are unknown, or if one before the match needs an object that was garbage collected.
+   * Returns a field's raw value; null if it is absent. If the source is a list of conditions, that
+   * is the word assigned to the first true one, or an empty text if none is true. It is null if all
+   * conditions are unknown, or if one before the match needs a garbage collected object.
    */
   @Nullable Object read(Source source, @Nullable Object it) {
     if (source instanceof Alternatives alternatives) {
@@ -193,19 +193,19 @@ public final class Readings {
   }
 
   /**
-   * Returns the value of the first alternative expression that has one, or null. Stops with null at
-   * an alternative whose captured object is lost.
+   * Returns the value of the first expression that has one, or null. Stops with null at an
+   * expression whose captured object was garbage collected or not kept.
    */
   public @Nullable Object first(List<Expr> alternatives, @Nullable Object it) {
     return first(alternatives, it, false);
   }
 
   /**
-   * Returns the value of the first alternative expression that has one, or null. Stops with null at
-   * an alternative whose captured object is lost.
+   * Returns the value of the first expression that has one, or null. Stops with null at an
+   * expression whose captured object was garbage collected or not kept.
    *
    * @param canRevealText whether the value is sent as a number or a version; this then fails if it
-   *     was computed from a text or may be an IP address
+   * was computed from a text, or came from an environment variable and begins like an IP address
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {
@@ -241,7 +241,10 @@ public final class Readings {
     return dependsOnGoneObject(List.of(expr));
   }
 
-  /** Returns whether the expressions use captures, and none of these captures has an object. */
+  /**
+   * Returns whether the expressions refer to objects captured from the server, and none of these is
+   * available.
+   */
   public boolean lackAllCaptures(List<Expr> expressions) {
     var captures = capturesIn(expressions);
     for (var capture : captures) {
@@ -285,9 +288,6 @@ public final class Readings {
         || expr.operands().stream().anyMatch(this::isOfAnElement);
   }
 
-  /**
-   * Returns the alternative expressions of a {@code let}; null if the name is that of a capture.
-   */
   @Nullable List<Expr> let(String name) {
     return lets.get(name);
   }

@@ -44,8 +44,9 @@ public final class Retention {
   }
 
   /**
-   * Keeps the current object of a hook's capture, if that is safe, and releases its previous
-   * object. Call this on the thread on which the hook has fired.
+   * Keeps the object that a hook has captured from garbage collection, unless that could leak a
+   * class loader, and releases its predecessor. Call this on the thread on which the hook has
+   * fired.
    */
   public synchronized void keep(CapturedObjects objects, Hook hook, Class<?> woven, Object taken) {
     if (hook.meaning() == Hook.Meaning.STARTED) {
@@ -188,7 +189,6 @@ public final class Retention {
     return isOfTheJvm(loader) || isAtOrAbove(loader, type.getClassLoader());
   }
 
-  /** Returns whether a loader is that of the class path, or one of the JDK's above it. */
   private static boolean isOfTheJvm(@Nullable ClassLoader loader) {
     return isAtOrAbove(loader, ClassLoader.getSystemClassLoader());
   }

@@ -35,10 +35,6 @@ final class ServerQueue {
     queue.removeIf(each -> each.server.object() == server);
   }
 
-  /**
-   * Removes and returns the oldest queued server that has not been garbage collected; null if there
-   * is none.
-   */
   @Nullable Waiting next() {
     queue.removeIf(each -> each.server.object() == null);
     return queue.isEmpty() ? null : queue.remove(0);

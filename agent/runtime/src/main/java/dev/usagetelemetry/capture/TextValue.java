@@ -29,10 +29,6 @@ final class TextValue {
     }
   }
 
-  /**
-   * Returns a value as a boolean, parsing texts such as true or false, yes or no, on or off; null
-   * for any other text.
-   */
   static @Nullable Boolean flag(Object value) {
     if (value instanceof Boolean flag) {
       return flag;

@@ -29,7 +29,6 @@ final class TypedReadings {
     this.elements = elements;
   }
 
-  /** Reads the current value of a field; null if it is absent. */
   @Nullable Reading of(Field field) {
     var kind = field.kind();
     if (kind instanceof FieldKind.Tally tally && field.span() == Field.Span.USES) {

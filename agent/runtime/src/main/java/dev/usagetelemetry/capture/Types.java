@@ -19,7 +19,6 @@ final class Types {
     return false;
   }
 
-  /** Returns the class, its superclasses, then all their interfaces. */
   static Set<Class<?>> of(Class<?> start) {
     var types = new LinkedHashSet<Class<?>>();
     for (@Nullable Class<?> type = start; type != null; type = type.getSuperclass()) {

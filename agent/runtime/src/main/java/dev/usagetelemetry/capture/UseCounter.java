@@ -32,7 +32,7 @@ final class UseCounter {
 
   private final LongAdder[] ofConstants;
 
-  /** The sums when the last counting period ended; null in the first period. */
+  /** The running totals at the end of the last reported period; null in the first period. */
   private @Nullable Counted reported;
 
   UseCounter(List<String> texts) {
@@ -75,11 +75,6 @@ final class UseCounter {
     return listed.getOrDefault(text, unlisted);
   }
 
-  /**
-   * Returns the uses in the current counting period.
-   *
-   * @param endsPeriod whether the next period begins now
-   */
   synchronized Counted read(boolean endsPeriod) {
     var sums = new HashMap<String, Long>();
     listed.forEach((text, adder) -> sums.put(text, adder.sum()));

@@ -45,7 +45,6 @@ public enum WrapperTypes {
     this.inside = inside;
   }
 
-  /** Returns the value in a wrapper of this type; null if the wrapper is empty. */
   @Nullable Object unwrap(Object box) {
     return switch (this) {
       case OPTIONAL -> ((Optional<?>) box).orElse(null);

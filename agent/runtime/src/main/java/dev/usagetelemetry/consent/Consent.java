@@ -271,10 +271,6 @@ public sealed interface Consent {
         || requiresOptIn(statements, null);
   }
 
-  /**
-   * Returns whether a source with the given authority requires an opt-in. A null authority matches
-   * any source.
-   */
   private static boolean requiresOptIn(Collection<Statement> statements, @Nullable Authority by) {
     for (var each : statements) {
       if (each.key().equals(Key.CONSENT)
@@ -306,8 +302,8 @@ public sealed interface Consent {
       long now) {
     var policy = settings.policy().orElse(null);
     var isOptInRequired = isOptInRequired(statements, settings);
-    // optin=false counts as an opt-out in two cases: no opt-in is required, or another copy of the
-    // agent or a property set after premain requires one.
+    // Declining the opt-in (optin=false) counts as an opt-out if no opt-in is required, or if
+    // another copy of the agent or a property set after premain requires one.
     var decliningOptsOut = !isOptInRequired || requiresOptIn(statements, Authority.OPT_OUT_ONLY);
     var out = new ArrayList<Statement>(0);
     var notUnderstood = new ArrayList<String>(0);
@@ -331,7 +327,8 @@ public sealed interface Consent {
       return new Over(until.get());
     }
     var answer = isOptInRequired ? requireNonNull(question).answer(statements, policy) : null;
-    // An organization's own collector needs no opt-in, but an explicit refusal still counts.
+    // Without an opt-in, messages may still go to the organization's own collector, unless somebody
+    // has explicitly declined.
     if (answer instanceof OptIn.No no && !(own.isPresent() && no.declinedBy() == null)) {
       return new NotOptedIn(no);
     }

@@ -170,7 +170,6 @@ public final class Disclosure {
         + also;
   }
 
-  /** Capitalizes a company's name if it begins with "the" or "your", as in "your organization". */
   private static String capitalized(String company) {
     return company.startsWith("the ") || company.startsWith("your ")
         ? Character.toUpperCase(company.charAt(0)) + company.substring(1)
@@ -199,10 +198,6 @@ public final class Disclosure {
           + promise(identity, ids);
     }
 
-    /**
-     * Returns the sentence that asks for an opt-in. If the current set of fields has a name, it
-     * also says how to opt in to only those fields.
-     */
     private static String question(Consent.NotOptedIn not) {
       var optIn = not.answer().question();
       var isUnclear = !not.answer().notUnderstood().isEmpty();

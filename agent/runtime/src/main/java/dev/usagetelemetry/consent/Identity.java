@@ -62,19 +62,20 @@ public record Identity(
   static final String IN_CONFIGURATION = " in the application's configuration";
 
   /**
-   * Returns who collects data about which product, assuming that a framework or a container runs
-   * inside some application and not on its own.
+   * Returns the facts for the telemetry announcement (product, company, opt-out), describing a
+   * framework or a container as part of another server.
    */
   public static Identity of(ProfileHeader header, Settings settings) {
     return of(header, settings, false);
   }
 
   /**
-   * Returns who collects data about which product, for a server that has started.
+   * Returns the names of the product and of the collecting company, and the other facts of the
+   * telemetry announcement, for a server that has started.
    *
-   * @param isStandalone whether the server's own main class has started it, so that a framework or
-   *     a container is not described as part of another server. One that has application
-   *     configurations, as Spring Boot does, is described so even then
+   * @param isStandalone whether its own main class has started it. If not, a framework or a
+   * container is described as part of another server; one with application configurations, such as
+   * Spring Boot, always is
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());

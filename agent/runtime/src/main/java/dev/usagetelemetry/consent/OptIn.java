@@ -29,12 +29,6 @@ public final class OptIn {
   private final String variable;
   private final Fields fields;
 
-  /**
-   * Creates the request for one product.
-   *
-   * @param variable the environment variable that opts in for this product
-   * @param fields the fields that would be sent
-   */
   public OptIn(String variable, Fields fields) {
     this.variable = variable;
     this.fields = fields;
@@ -85,7 +79,6 @@ public final class OptIn {
    */
   public record Yes(@Nullable Statement by, @Nullable EarlierSet earlier) implements Result {
 
-    /** Returns the source of the opt-in, in words that can follow "... by setting". */
     String source() {
       return by == null ? "optin in the policy of your organization" : by.source();
     }
@@ -102,10 +95,6 @@ public final class OptIn {
       return earlier == null || earlier.coverage().covers(field, token);
     }
 
-    /**
-     * Returns the log line that says how to renew an opt-in that was given for an earlier set of
-     * fields.
-     */
     Optional<LogText> renewal() {
       return Optional.ofNullable(earlier)
           .map(set -> LogLine.EARLIER_OPT_IN.with(set.namedBy().source(), set.today().name()));
@@ -119,10 +108,10 @@ public final class OptIn {
   record EarlierSet(Statement namedBy, Coverage coverage, Fields today) {}
 
   /**
-   * There is no clear opt-in.
+   * Nobody has clearly opted in to telemetry.
    *
-   * @param notSent the log line above each message
-   * @param declinedBy the statement that refused the opt-in; null if there is none
+   * @param notSent the log line that says why a message is not sent
+   * @param declinedBy the setting that declined; null if there is none
    * @param notUnderstood the sources whose value is neither true nor false
    */
   public record No(

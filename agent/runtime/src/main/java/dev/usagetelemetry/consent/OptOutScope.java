@@ -24,11 +24,6 @@ final class OptOutScope {
   private final Products products;
   private final List<String> brandedFor;
 
-  /**
-   * Creates the scope.
-   *
-   * @param brandedFor the ids of the profiles that a vendor's jar is branded for
-   */
   OptOutScope(Products products, List<String> brandedFor) {
     this.products = products;
     this.brandedFor = brandedFor;
@@ -109,9 +104,9 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-outs against the reporting product's messages from the own telemetry switches
-   * and the application configurations of the products in this process. A switch that removes only
-   * an embedded product's data is left out.
+   * Returns the opt-outs that stop the reporting product's messages, read from each present
+   * product's own telemetry setting and application configurations. Skips a setting that removes
+   * only an embedded product's data.
    *
    * @param variables the opt-out variables to look for in the configurations, in any spelling
    */

@@ -20,11 +20,6 @@ final class ProductOptOuts {
   private final ProfileHeader product;
   private final ProfileHeader reporting;
 
-  /**
-   * Creates the reader for one product.
-   *
-   * @param reporting the product that reports for this process, which may be the same product
-   */
   ProductOptOuts(Products products, ProfileHeader product, ProfileHeader reporting) {
     this.products = products;
     this.product = product;

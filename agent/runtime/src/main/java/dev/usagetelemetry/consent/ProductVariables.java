@@ -86,15 +86,14 @@ public final class ProductVariables {
     return variables;
   }
 
-  /** Returns the variables that remove a component's part from a message. */
+  /**
+   * Returns the opt-out variables of a library, which remove only its data from the server's
+   * message.
+   */
   static ProductVariables ofEmbedded(ProfileHeader component) {
     return new ProductVariables(component.id(), of(component), "");
   }
 
-  /**
-   * Registers opt-out variables and, for each with {@code TELEMETRY_OPTOUT} in its name, the
-   * matching opt-in variable.
-   */
   private void addKeys(Collection<String> optOuts) {
     for (var variable : optOuts) {
       keys.put(Key.spelling(variable), Key.OPTOUT);
@@ -105,8 +104,8 @@ public final class ProductVariables {
   }
 
   /**
-   * Returns the id of the component that these variables apply to; empty if they apply to the whole
-   * message.
+   * Returns the id of the library whose data these opt-out variables remove; empty if they stop the
+   * whole message.
    */
   String subject() {
     return subject;

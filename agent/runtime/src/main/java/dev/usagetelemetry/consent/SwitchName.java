@@ -83,9 +83,10 @@ enum SwitchName {
   }
 
   /**
-   * Translates the value of a variable with a guessed name into a value of the setting {@code
-   * optout}. If the name means "off", the value stays as it is. Otherwise only a clear "off" value
-   * opts out, since {@code USAGE_TELEMETRY} may as well hold the path of the jar.
+   * Returns the value of the setting {@code optout} that a variable with a guessed name means. If
+   * the name means "off", as in {@code DISABLE_TELEMETRY}, that is the value itself. Otherwise it
+   * is "true" only for a clear "off" value, since {@code USAGE_TELEMETRY} may as well hold the path
+   * of the jar.
    */
   String asOptOut(String value) {
     return this == TURNS_OFF

@@ -20,7 +20,10 @@ final class AgentJar {
 
   private static final String PRODUCTS = "profiles-of-the-brand=";
 
-  /** The column of {@code profiles.heads} that has a profile's rank. */
+  /**
+   * The index, from 0, of the column with a profile's rank (product, framework, ...) in the jar's
+   * file {@code profiles.heads}.
+   */
   private static final int RANK = 5;
 
   private final URL premain;
@@ -85,9 +88,6 @@ final class AgentJar {
     return names;
   }
 
-  /**
-   * Reads the lines of a file below {@code agent/} in the jar, skipping empty lines and comments.
-   */
   private List<String> lines(String file) throws IOException {
     URL url = new URL(premain, "/agent/".concat(file));
     List<String> lines = new ArrayList<>();

@@ -21,7 +21,6 @@ final class BrandedCopy {
   /** The hooked classes of the vendor's products; null if the jar is branded for every server. */
   private final Set<String> productClasses;
 
-  /** Loads the branded jar's {@code Premain} without calling it. */
   BrandedCopy(AgentJar jar, Instrumentation instrumentation)
       throws IOException, ClassNotFoundException {
     ClassLoader loader =

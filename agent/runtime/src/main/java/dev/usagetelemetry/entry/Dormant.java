@@ -62,7 +62,6 @@ final class Dormant implements ClassFileTransformer {
    */
   private final Set<String> names;
 
-  /** The JVM's command line, which begins with the main class. */
   private final String command = System.getProperty("sun.java.command", "");
 
   private final String arguments;
@@ -233,7 +232,7 @@ final class Dormant implements ClassFileTransformer {
           }
         }
       } catch (IOException reportedOnceAServerIsSeen) {
-        // An unreadable defaults file turns nothing on.
+        // Treat an unreadable file of default settings as empty.
       }
     }
     return text.toString();

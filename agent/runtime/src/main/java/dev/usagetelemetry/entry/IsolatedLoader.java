@@ -29,10 +29,8 @@ final class IsolatedLoader extends ClassLoader {
 
   private static final String CLASS_SUFFIX = ".classdata";
 
-  /** The class that cleans up setting values, which premain and the rest of the agent share. */
   private static final String TYPED = "dev.usagetelemetry.entry.Typed";
 
-  /** The interface through which premain calls the rest of the agent. */
   private static final String AWAKE_AGENT = "dev.usagetelemetry.entry.AwakeAgent";
 
   static {

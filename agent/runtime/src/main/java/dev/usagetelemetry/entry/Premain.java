@@ -56,7 +56,6 @@ public final class Premain {
    */
   static final List<String> LOADED_AT_RUN_TIME = new CopyOnWriteArrayList<>();
 
-  /** The copies of the agent that have begun to wait for a server. */
   private static final List<Dormant> WATCHING = new CopyOnWriteArrayList<>();
 
   /**
@@ -96,7 +95,6 @@ public final class Premain {
     }
   }
 
-  /** Returns the file of this class in each jar of the agent that is on the system class path. */
   static Enumeration<URL> classFileInEachJar() throws IOException {
     return ClassLoader.getSystemResources(
         Premain.class.getName().replace('.', '/').concat(".class"));

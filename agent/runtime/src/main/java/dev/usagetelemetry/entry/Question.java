@@ -48,8 +48,8 @@ final class Question {
         && Premain.isSwitchedOff(System.getenv(Premain.DISABLED))) {
       RefusalReasons.add(Premain.DISABLED + " switches it off");
     }
-    // Answer here if no agent runs, or if a copy stays off: that copy may have received the
-    // question above, but writes no answer.
+    // Write the answer to the command line here if no agent runs, or if a copy of the agent stays
+    // off: such a copy writes no answer itself.
     if (!isAwake || RefusalReasons.hasAny()) {
       File file = new File(arguments.substring(arguments.indexOf(':') + 1));
       if (isMadeForAnAnswer(file)) {

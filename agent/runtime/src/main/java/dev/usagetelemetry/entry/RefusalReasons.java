@@ -19,8 +19,8 @@ final class RefusalReasons {
   }
 
   /**
-   * Returns the JSON answer for the command line: the state "off" with the first reason, or the
-   * given state if there is no reason.
+   * Returns the JSON answer for the command line: the state "off" with the first recorded reason
+   * why the agent stays off, or the given state if none is recorded.
    */
   static String answer(String state) {
     return REASONS.isEmpty()

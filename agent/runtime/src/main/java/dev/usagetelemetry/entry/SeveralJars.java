@@ -63,9 +63,10 @@ final class SeveralJars {
   }
 
   /**
-   * Handles one {@code -javaagent} option.
+   * Handles a further {@code -javaagent} option of this agent, and starts a vendor's branded jar if
+   * it follows an unbranded one.
    *
-   * @return false if the option needs a second copy of the first jar's code
+   * @return false if the caller must start a second copy of the agent from the first jar
    */
   boolean attach(String arguments, Instrumentation instrumentation)
       throws IOException, ReflectiveOperationException {

@@ -60,7 +60,6 @@ public final class Mounts {
     return Path.of(new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
   }
 
-  /** Returns whether a path without symbolic links is on a read-only mount. */
   boolean isReadOnly(Path real) {
     return mountOf(real).filter(Mount::isReadOnly).isPresent();
   }

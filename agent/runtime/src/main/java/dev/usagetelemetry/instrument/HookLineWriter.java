@@ -42,8 +42,9 @@ public final class HookLineWriter {
   }
 
   /**
-   * Returns the internal names of the classes that these index lines hook, without the JDK's server
-   * socket classes. Each name appears once, after a blank; a single blank means no names.
+   * Returns the internal names of the classes that these hook index lines name, without the JDK's
+   * server socket classes. Each name appears once, with a space before it; without names the result
+   * is one space.
    */
   public static String classNames(Collection<String> lines) {
     var names = new LinkedHashSet<String>();

@@ -219,7 +219,6 @@ public final class Watcher implements AwakeAgent {
     return !gone;
   }
 
-  /** Unregisters this watcher and prints why: another copy of the agent saw the server first. */
   private void stepAside() {
     leave();
     var line = receiver.isAnyCopyLoadedAtRunTime() ? LogLine.LOADED_TWICE : LogLine.ATTACHED_TWICE;

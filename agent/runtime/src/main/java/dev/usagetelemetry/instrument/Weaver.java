@@ -130,8 +130,8 @@ final class Weaver {
     private final List<Hook> placed = new ArrayList<>();
 
     /**
-     * The places of each hook, in the order of the hooks; null if each hook goes into the methods
-     * that it names.
+     * For each hook, in order, the methods that get it after compiler-generated code was analyzed;
+     * null if each hook simply goes into the methods that it names.
      */
     private final @Nullable List<List<Site>> sites;
 

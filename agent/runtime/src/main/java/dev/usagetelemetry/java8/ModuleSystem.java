@@ -13,10 +13,8 @@ interface ModuleSystem {
 
   Object moduleOf(Class<?> type);
 
-  /** Returns the module's name, or null for an unnamed module. */
   @Nullable String name(Object module);
 
-  /** Returns the module's layer, or null for an unnamed module. */
   @Nullable Object layerOf(Object module);
 
   Set<?> modules(Object layer);

@@ -72,7 +72,6 @@ public record LedgerLine(
         isClosed);
   }
 
-  /** Returns the number of the last entry among lines; 0 if no line is an entry. */
   static long lastNumber(List<LedgerLine> lines) {
     var last = 0L;
     for (var line : lines) {
@@ -81,7 +80,6 @@ public record LedgerLine(
     return last;
   }
 
-  /** Splits the bytes of a ledger file into lines, including a last line without a line end. */
   static List<LedgerLine> all(byte[] bytes) {
     var lines = new ArrayList<LedgerLine>();
     var begin = 0;
@@ -121,8 +119,8 @@ public record LedgerLine(
   }
 
   /**
-   * Returns whether this line lacks its line end and is long enough to tell the start of an entry
-   * from other files that begin with a brace.
+   * Returns whether this line lacks its line end and is at least as long as the fixed prefix of a
+   * ledger entry. A shorter fragment could begin any JSON file.
    */
   boolean isRecognizable() {
     return !isClosed && withoutZeros(text).length() >= ENTRY_PREFIX.length();

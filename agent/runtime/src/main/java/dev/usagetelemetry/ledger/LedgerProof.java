@@ -50,9 +50,6 @@ public record LedgerProof(
       this.mayHaveLostOlder = mayHaveLostOlder;
     }
 
-    /**
-     * Checks the next line of the hash chain and returns its problem; empty if nothing is wrong.
-     */
     String follow(LedgerLine line, int position) {
       if (line.kind() == Kind.ENTRY) {
         var problem = first == 0 ? begin(line, position) : continueWith(line, position);

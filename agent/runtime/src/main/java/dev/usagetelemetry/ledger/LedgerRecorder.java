@@ -56,8 +56,8 @@ public final class LedgerRecorder implements CycleListener {
       append(id, report, null, consent);
       underWay = id;
     } catch (IOException retriedLater) {
-      // When the outcome is known, ended() tries again with the message and its outcome in one
-      // line.
+      // Ignore the failed ledger write: ended() tries again, with the message and its outcome in
+      // one line.
     }
   }
 

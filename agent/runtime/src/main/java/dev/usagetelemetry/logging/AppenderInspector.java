@@ -36,8 +36,8 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   abstract Reach ofFilters(Object appender) throws ReflectiveOperationException;
 
   /**
-   * Returns how far the event gets through an appender's output, or through the appenders that it
-   * forwards to.
+   * Returns whether a person can read the log event after an appender has written or forwarded it,
+   * and where (log file or console).
    */
   abstract Reach ofOutput(Object appender) throws ReflectiveOperationException;
 

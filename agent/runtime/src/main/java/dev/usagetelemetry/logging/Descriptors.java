@@ -40,7 +40,8 @@ final class Descriptors {
   }
 
   /**
-   * Returns how far a text gets that is written to a file which the host application has opened.
+   * Returns whether a person can read what is written to a log file that the host application has
+   * open: nobody if it is deleted or a null device; unknown if that cannot be found out.
    */
   static Reach ofFile(FileDescriptor descriptor, int number) {
     if (!OpenFiles.isSupported()) {
@@ -51,8 +52,8 @@ final class Descriptors {
   }
 
   /**
-   * Returns whether a text in this log file counts as in a log or on the console, which the file
-   * may be under a name such as {@code /dev/stdout}. The result is unknown if the disk is full.
+   * Classifies a log file: {@code CONSOLE} if standard output or standard error leads to the same
+   * file, {@code UNKNOWN} if its disk is full, and otherwise {@code LOG}.
    */
   static Reach ofReadableFile(File file) {
     // On a full disk the text may be lost, since logging frameworks hide failed writes.

@@ -19,8 +19,9 @@ final class FormattedText {
   private FormattedText() {}
 
   /**
-   * Checks whether a layout's output bytes contain the whole text. Works for any charset that
-   * writes ASCII as ASCII, with or without zero bytes between.
+   * Returns {@code UNHINDERED} if a log layout's output bytes contain the whole text, {@code
+   * NOBODY} if they are null, else {@code UNKNOWN}. Works for any charset that writes ASCII as
+   * ASCII, with or without zero bytes between.
    */
   static Reach holds(byte @Nullable [] formatted, String text) {
     return formatted == null
@@ -29,7 +30,8 @@ final class FormattedText {
   }
 
   /**
-   * Checks whether a layout's output contains the whole text, as it is or escaped for JSON or XML.
+   * Returns {@code UNHINDERED} if a log layout's output contains the whole text, plain or escaped
+   * for JSON or XML; else {@code UNKNOWN}.
    */
   static Reach holds(String formatted, String text) {
     var wanted = visible(text);

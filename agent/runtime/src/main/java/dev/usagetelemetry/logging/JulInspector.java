@@ -46,8 +46,9 @@ final class JulInspector {
   }
 
   /**
-   * Returns how far a text gets through a {@code java.util.logging} logger. The logger is an {@code
-   * Object}, since the caller must load in a JVM without that module.
+   * Returns whether and where a person could read a text that this {@code java.util.logging} logger
+   * gets at INFO. The logger is an {@code Object}, since the caller must load in a JVM without that
+   * module.
    */
   static Reach of(Object logger, String text, LogInspector bridges)
       throws ReflectiveOperationException {
@@ -90,8 +91,9 @@ final class JulInspector {
   }
 
   /**
-   * Returns the best reach among the handlers. Searches from the end and stops at a console, which
-   * is the best result and which configurations usually name last.
+   * Returns whether and where a person could read the log record through any of these handlers.
+   * Searches from the end and stops at a console, which is the best result and which configurations
+   * usually name last.
    */
   private Reach best(Handler @Nullable [] handlers) {
     if (handlers == null) {
@@ -111,10 +113,6 @@ final class JulInspector {
     return best;
   }
 
-  /**
-   * Returns whether a handler's level accepts the record, and, for JBoss's handlers, whether it is
-   * enabled.
-   */
   private boolean accepts(Handler handler) throws ReflectiveOperationException {
     var level = handler.getLevel();
     return (level == null || level.intValue() <= record.getLevel().intValue())
@@ -142,8 +140,8 @@ final class JulInspector {
   }
 
   /**
-   * Returns {@code stream}, which says how far a handler's output gets a text, or unknown if the
-   * handler's formatter does not keep the whole text.
+   * Returns {@code stream} (whether a person can read the handler's output), lowered to unknown if
+   * the handler's formatter does not keep the whole log text.
    */
   private Reach formatted(Handler handler, Reach stream) {
     var formatter = handler.getFormatter();

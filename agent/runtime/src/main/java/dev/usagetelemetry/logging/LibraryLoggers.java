@@ -4,8 +4,8 @@ import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out how far a text gets through a logger that is not the JDK's, by the logging library
- * behind it. A server that logs through the JDK never loads this class.
+ * Finds out whether a person can read a text that is given to a logger of Logback, Log4j, SLF4J,
+ * Jetty or a façade. A server that logs through the JDK never loads this class.
  */
 final class LibraryLoggers {
 
@@ -36,8 +36,8 @@ final class LibraryLoggers {
   }
 
   /**
-   * Returns how far a text gets through SLF4J's simple logger, which has one stream, and neither
-   * filters nor a layout.
+   * Returns whether a person can read the one output stream of SLF4J's simple logger, which has
+   * neither filters nor a layout.
    */
   private static Reach ofSimple(Object logger) throws ReflectiveOperationException {
     var choice = Reflected.field(Reflected.field(logger, "CONFIG_PARAMS"), "outputChoice");
@@ -51,8 +51,8 @@ final class LibraryLoggers {
   }
 
   /**
-   * Returns how far a text gets through Jetty's loggers. They share one appender, which writes to
-   * standard error unless it has its own stream.
+   * Returns whether a person can read what Jetty's loggers write. They share one appender, which
+   * writes to standard error unless it has its own stream.
    */
   private static Reach ofJetty(Object logger) throws ReflectiveOperationException {
     var appender = Reflected.call(logger, "getAppender");
@@ -66,8 +66,8 @@ final class LibraryLoggers {
   }
 
   /**
-   * Returns how far a text gets through a façade's logger, by inspecting the loggers in its fields.
-   * If there are several, it may use any of them.
+   * Returns whether a person can read a text given to a logging façade, by inspecting the loggers
+   * in its fields. If there are several, it may use any, so all must show the text.
    */
   private Reach ofWrapped(Object logger) throws IllegalAccessException {
     @Nullable Reach all = null;

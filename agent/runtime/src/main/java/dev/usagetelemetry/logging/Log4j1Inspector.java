@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out how far a text gets in Log4j 1 and reload4j, whose appenders have a threshold and a
- * chain of filters.
+ * Finds out whether a person can read a text that is logged through Log4j 1 or reload4j, whose
+ * appenders have a threshold and a chain of filters.
  */
 final class Log4j1Inspector extends AppenderInspector {
 

@@ -56,7 +56,7 @@ final class Log4j2Inspector {
   }
 
   /**
-   * Returns how far the event gets through one reference to an appender: an {@code
+   * Returns whether a person can read the log event through one appender reference: an {@code
    * AppenderControl}, which holds the appender, or an {@code AppenderRef}, which names it.
    */
   private Reach ofUse(Object use) throws ReflectiveOperationException {
@@ -111,8 +111,9 @@ final class Log4j2Inspector {
   }
 
   /**
-   * Returns how far the event gets through a routing appender: by the route for the event's key, or
-   * else the default route. The result is unknown until a route has created its appender.
+   * Returns whether a person can read the log event behind a routing appender, which takes the
+   * route for the event's key or else the default route. Unknown if it uses a script or rewrites
+   * events, or until the route has created its appender.
    */
   private Reach ofRouting(Object routing) throws ReflectiveOperationException {
     var routes = Reflected.get(routing, "getRoutes");

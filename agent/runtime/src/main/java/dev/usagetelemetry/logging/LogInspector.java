@@ -31,9 +31,10 @@ final class LogInspector {
   }
 
   /**
-   * Returns how far the text gets behind a bridge from one logging framework to another.
+   * Returns whether a person can read the log text after a bridge has passed it to another logging
+   * framework.
    *
-   * @param route the route to the framework that the bridge leads to
+   * @param route the way to write to that framework
    */
   Reach behind(Object bridge, LogRoute route) throws ReflectiveOperationException {
     var line = route.line(classes.seenBy(bridge.getClass()), text);

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out how far a text gets in Logback, which has filters on each appender, and turbo filters
- * in front of all loggers.
+ * Finds out whether a person can read a text that is logged through Logback, which has filters on
+ * each appender, and turbo filters in front of all loggers.
  */
 final class LogbackInspector extends AppenderInspector {
 

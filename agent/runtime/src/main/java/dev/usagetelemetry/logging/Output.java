@@ -5,8 +5,8 @@ package dev.usagetelemetry.logging;
 public interface Output {
 
   /**
-   * Writes a text at the host application's normal log level, and returns how far it got. Never
-   * throws.
+   * Writes a text at the host application's normal log level, and returns whether and where a
+   * person can read it. Never throws.
    */
   Reach write(String text);
 

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.logging;
 
 /**
- * How far a logged text gets toward a human reader, from worst to best. The text counts as shown if
- * it got to a log file or to a console.
+ * Whether a person can read a logged text, and where; ordered from worst to best. {@code LOG} and
+ * better count as shown: the text is in a log file or on a console.
  */
 public enum Reach {
   /** Nobody can read the text, since the agent's logger has a level above INFO. */
@@ -36,9 +36,9 @@ public enum Reach {
   }
 
   /**
-   * Combines the results of two outputs that both get the text: the better one, except that a log
-   * file beside an unknown output gives {@code LOG_AND_UNKNOWN}, and beside a possible console
-   * {@code CONSOLE}.
+   * Returns where a person can read a log text that goes to two outputs: the better result, except
+   * that a log file beside an unknown output gives {@code LOG_AND_UNKNOWN}, and beside a possible
+   * console {@code CONSOLE}.
    */
   Reach beside(Reach other) {
     var better = or(other);
@@ -52,8 +52,9 @@ public enum Reach {
   }
 
   /**
-   * Combines the results of two loggers inside a wrapper that may write to either or to both. If
-   * they differ, the text counts as shown only if both show it, and is otherwise at least unknown.
+   * Returns where a person can read a log text if a wrapper may pass it to either of two loggers.
+   * If their results differ, it is {@code LOG_AND_UNKNOWN} if both show the text, and otherwise the
+   * worse result, but no worse than {@code UNKNOWN}.
    */
   Reach either(Reach other) {
     if (this == other) {
@@ -68,7 +69,10 @@ public enum Reach {
     return compareTo(other) >= 0 ? this : other;
   }
 
-  /** Returns the worse of the two results, for two steps in a row that the text has to pass. */
+  /**
+   * Returns the worse of two results, for a log text that has to pass two steps in a row, such as a
+   * filter and an output.
+   */
   Reach and(Reach other) {
     return compareTo(other) <= 0 ? this : other;
   }

@@ -8,7 +8,6 @@ final class Reflected {
 
   private Reflected() {}
 
-  /** Calls a getter by name, and fails if it returns null. */
   static Object get(Object target, String name) throws ReflectiveOperationException {
     var value = call(target, name);
     if (value == null) {
@@ -26,10 +25,6 @@ final class Reflected {
     return method(target, name, 1).invoke(target, argument);
   }
 
-  /**
-   * Reads a field by name, whether static, private or inherited, and fails if it is missing or
-   * null.
-   */
   static Object field(Object owner, String name) throws ReflectiveOperationException {
     var value = fieldOrNull(owner, name);
     if (value == null) {
@@ -38,7 +33,6 @@ final class Reflected {
     return value;
   }
 
-  /** Reads a field by name, and returns null if the field is null or the class lacks it. */
   static @Nullable Object fieldOrNull(Object owner, String name)
       throws ReflectiveOperationException {
     for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {

@@ -14,11 +14,6 @@ public final class ServerClasses {
   private final JvmClasses jvm;
   private final Class<?>[] loaded;
 
-  /**
-   * Creates the view of one server's classes.
-   *
-   * @param loader the loader of the class that the server has started with
-   */
   ServerClasses(ClassLoader loader, JvmClasses jvm) {
     this(loader, jvm, jvm.loaded());
   }
@@ -29,7 +24,10 @@ public final class ServerClasses {
     this.loaded = loaded;
   }
 
-  /** Returns the classes that one of the server's libraries sees. */
+  /**
+   * Returns a view of the loaded classes that this library's class loader sees; this view for the
+   * boot loader.
+   */
   ServerClasses seenBy(Class<?> library) {
     var libraryLoader = library.getClassLoader();
     return libraryLoader == null ? this : new ServerClasses(libraryLoader, jvm, loaded);
@@ -39,7 +37,6 @@ public final class ServerClasses {
     return loader;
   }
 
-  /** Returns the class of that name, if the server has loaded it. */
   @Nullable Class<?> find(String name) {
     return jvm.find(loaded, name, loader);
   }
@@ -90,8 +87,9 @@ public final class ServerClasses {
   }
 
   /**
-   * Returns whether another class of the same framework is loaded. Some classes are loaded only
-   * when the framework is first used, which shows that the server has used it.
+   * Returns whether the class loader of {@code known} has defined a class of this name. Some
+   * classes of a logging framework are loaded only at its first use, and so show that the server
+   * has used it.
    */
   boolean hasSibling(Class<?> known, String name) {
     return JvmClasses.definedBy(known.getClassLoader(), loaded, name) != null;

@@ -17,8 +17,8 @@ final class ServerHandlers {
   private ServerHandlers() {}
 
   /**
-   * Returns how far a text gets through the handler's output. The caller checks the handler's
-   * formatter.
+   * Returns whether a person can read the output of a server's custom log handler; unknown for an
+   * unrecognized handler. The caller checks the handler's formatter.
    */
   static Reach of(Handler handler, String text) throws ReflectiveOperationException {
     var name = handler.getClass().getName();
@@ -43,9 +43,9 @@ final class ServerHandlers {
   }
 
   /**
-   * Returns how far a text gets through GlassFish's handler, whose own thread writes the file.
-   * Nobody gets the text unless that thread runs: it ends if the handler is disabled, and after
-   * some starts at once.
+   * Returns whether a person can read what GlassFish's log handler gets. Nobody can unless its
+   * thread that writes the file runs: that ends if the handler is disabled, and after some starts
+   * at once.
    */
   private static Reach ofGlassFish(Handler handler) throws ReflectiveOperationException {
     return Reflected.fieldOrNull(handler, "pump") instanceof Thread pump && pump.isAlive()
@@ -54,8 +54,8 @@ final class ServerHandlers {
   }
 
   /**
-   * Returns how far a text gets in a log file that is known only by its path, since it is written
-   * through a channel that hides its descriptor.
+   * Returns whether a person can read a log file that is known only by its path, since its channel
+   * hides the descriptor; unknown unless it is a regular file.
    */
   private static Reach ofName(@Nullable Object file) {
     return file instanceof Path path && path.toFile().isFile()
@@ -64,8 +64,8 @@ final class ServerHandlers {
   }
 
   /**
-   * Returns how far a text gets in Open Liberty's log. Its formats keep a text whole, but it can be
-   * configured to hide certain messages, or to leave all out of messages.log.
+   * Returns whether a person could read the text in Open Liberty's messages.log. Its formats keep a
+   * text whole, but it can be configured to hide certain messages, or to leave all out.
    */
   private static Reach ofLiberty(Object service, String text) throws ReflectiveOperationException {
     for (var hidden : (Collection<?>) Reflected.field(service, "hideMessageids")) {

@@ -63,9 +63,9 @@ public final class ServerLog implements Output {
         if (line != null && !line.isEnabled()) {
           unwritten = Reach.LOGGER_OFF;
         } else if (line != null && inspector.of(line) != Reach.NOBODY) {
-          // Try no other framework after this one, since most lead to the same appenders. Inspect
-          // it again after writing: only then does a stream show a failure, or a lazily created
-          // file exist.
+          // Try no other logging framework after this one, since most lead to the same appenders.
+          // Check again after writing whether the text is readable: only then does a stream show a
+          // failure, or a lazily created file exist.
           return line.write() ? inspector.of(line) : Reach.NOBODY;
         }
       } catch (Throwable unsupported) {

@@ -39,8 +39,8 @@ final class StreamInspector {
   }
 
   /**
-   * Returns how far a text gets that is written to a stream, or to a handler or an appender that
-   * holds a stream.
+   * Returns whether and where (log file or console) a person can read what is written to a stream,
+   * or to a handler or an appender that holds a stream.
    */
   static Reach of(Object holder) throws ReflectiveOperationException {
     return of(holder, MAX_DEPTH);
@@ -84,8 +84,8 @@ final class StreamInspector {
   }
 
   /**
-   * Follows the streams or writers in an object's fields. The result is unknown for a stream that
-   * wraps no other, such as a buffer in memory.
+   * Returns whether a person can read the output of any stream or writer in an object's fields.
+   * Unknown for a stream that wraps no other, such as a buffer in memory.
    */
   private static Reach ofWrapped(Object holder, int depth) throws ReflectiveOperationException {
     var wrapped = fieldValues(holder, List.of(OutputStream.class, RandomAccessFile.class));
@@ -105,7 +105,6 @@ final class StreamInspector {
     return best;
   }
 
-  /** Returns the values of the holder's fields of these types, with a null for each empty field. */
   private static List<@Nullable Object> fieldValues(Object holder, List<Class<?>> kinds)
       throws ReflectiveOperationException {
     var values = new ArrayList<@Nullable Object>();

@@ -57,8 +57,8 @@ public final class TelemetryLog {
     String harmless = text.replace("WARNING", "Warning");
     var inServerLog = server.write(harmless);
     if (inServerLog == Reach.CONSOLE_OR_NULL_DEVICE && standardError.expected() == inServerLog) {
-      // Standard error may be the null device too, so a second copy there would prove no more than
-      // the first.
+      // The server's log went to a standard stream that may be the null device. So may standard
+      // error, so a second copy there would prove nothing.
       return false;
     }
     boolean wantsConsole =

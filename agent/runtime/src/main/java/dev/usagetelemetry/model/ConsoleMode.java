@@ -5,6 +5,9 @@ public enum ConsoleMode {
   /** Writes to the console only what the server's own log does not already print there. */
   AUTO,
   ALWAYS,
-  /** Writes a line to the console only if the server's log does not accept it. */
+  /**
+   * Writes a line to standard error only if the agent cannot confirm that the server's log shows
+   * it.
+   */
   NEVER
 }

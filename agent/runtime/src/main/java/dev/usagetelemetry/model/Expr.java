@@ -257,13 +257,16 @@ public sealed interface Expr {
    */
   record NumberIn(Expr of, int min, int max) implements Step {
     /**
-     * The widest allowed distance between the bounds. With more possible numbers, a value could
-     * identify one installation.
+     * The widest allowed distance between min and max in {@code number(text, min, max)}. With more
+     * possible numbers, a value could identify one installation.
      */
     public static final int MAX_RANGE = 1_000_000;
   }
 
-  /** {@code versionAfter(a, 'Apache Tomcat/')}: the version in a text that begins with a name. */
+  /**
+   * {@code versionAfter(a, 'Apache Tomcat/')}: the version that follows this prefix in the text
+   * {@code a}.
+   */
   record VersionAfter(Expr of, String name) implements Step {}
 
   /**

@@ -45,8 +45,8 @@ public record Field(
   }
 
   /**
-   * Returns those of this field's expressions that are just a name, such as that of a captured
-   * object or a counter.
+   * Returns the names, such as of captured objects or counters, from those of this field's
+   * expressions that consist of nothing but a name.
    */
   public List<String> captureNames() {
     return source.expressions().stream()

@@ -64,7 +64,10 @@ public sealed interface FieldKind {
     List<ElementValue> readFromEach();
   }
 
-  /** The expressions that read one value from each element, with their key in the profile. */
+  /**
+   * The expressions that read one value, such as an id or a version, from each element of a
+   * collection, and the profile key that declares them.
+   */
   record ElementValue(String key, List<Expr> expressions) {}
 
   /** A field with a whole number of any meaning, such as an epoch or a configured size. */
@@ -126,10 +129,10 @@ public sealed interface FieldKind {
   }
 
   /**
-   * The version with which a text begins.
+   * A field that sends the version with which a text of the server begins.
    *
    * @param packages the package URLs that have this version; empty unless the field is the version
-   *     of a {@link Library}
+   * of a {@link Library}
    */
   record Version(List<String> packages) implements FieldKind {
     @Override
@@ -173,7 +176,7 @@ public sealed interface FieldKind {
     }
   }
 
-  /** A word from a fixed list in the profile. */
+  /** A field that sends one word from a fixed list in the profile. */
   record Token(Vocabulary vocabulary) implements FieldKind {
     @Override
     public String key() {

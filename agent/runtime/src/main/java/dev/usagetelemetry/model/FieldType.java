@@ -25,7 +25,7 @@ public sealed interface FieldType {
     TIME_SPAN,
     /** A token for a processor's architecture; the list grows with the architectures. */
     ARCHITECTURE,
-    /** The version of each component, by the id of its profile. */
+    /** The version of each library inside the server that has its own profile, by profile id. */
     COMPONENTS,
     RANDOM_ID;
 
@@ -71,7 +71,7 @@ public sealed interface FieldType {
     }
   }
 
-  /** A field type together with the tokens that it may send. */
+  /** A field type together with the fixed list of words that such a field may send. */
   record Listed(Listing listing, List<String> tokens) implements FieldType {
     @Override
     public <R> R match(

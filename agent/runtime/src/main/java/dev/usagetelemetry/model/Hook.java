@@ -65,7 +65,9 @@ public record Hook(
     NOTHING,
     STARTED,
     STOPPING,
-    /** The captured object is the configuration of an application, which may opt out. */
+    /**
+     * The captured object is an application's configuration, in which the agent looks for opt-outs.
+     */
     CONFIGURATION
   }
 
@@ -113,8 +115,8 @@ public record Hook(
     }
 
     /**
-     * Returns whether the path ends in {@code class}, and so takes a value's class. No real field
-     * can have that name.
+     * Returns whether the path of fields ends in {@code class}, so that the hook takes the value's
+     * class. No real field can have that name.
      */
     public boolean isClass() {
       return ("." + fields).endsWith(CLASS);
@@ -154,7 +156,10 @@ public record Hook(
     return !counts() || effect == Effect.ADD || !texts.isEmpty();
   }
 
-  /** Returns a copy of this counting hook that counts each of these texts separately. */
+  /**
+   * Returns a copy of this counting hook that keeps a separate count for each listed text of the
+   * captured value.
+   */
   public Hook counting(List<String> listed) {
     return new Hook(
         profile,

@@ -70,7 +70,10 @@ public record Policy(
     return mode == Mode.OFF;
   }
 
-  /** Returns whether this policy does more than restrict: it redirects messages or opts in. */
+  /**
+   * Returns whether this policy does more than restrict: it redirects messages to the
+   * organization's collector, or opts in for its operators.
+   */
   public boolean grants() {
     return mode == Mode.REDIRECT || optsIn;
   }

@@ -90,7 +90,7 @@ public record Profile(
    * fields.
    */
   public sealed interface Entry permits Section, Field {
-    /** Returns the fields of a section, or this entry itself if it is a field. */
+    /** Returns the fields of a section or, for a field, just that field. */
     default Collection<Field> all() {
       return this instanceof Section section ? section.fields().values() : List.of((Field) this);
     }

@@ -108,8 +108,8 @@ public record Advice(
   }
 
   /**
-   * Returns the later versions that the endpoint has named as a fix or as a release line's latest,
-   * the nearest first, up to a limit.
+   * Returns the versions after the running one that the endpoint has named as a fix or as a release
+   * line's latest, in ascending order, up to a limit.
    */
   private static List<PlacedVersion> laterVersions(Notices notices, PlacedVersion running) {
     return Stream.concat(

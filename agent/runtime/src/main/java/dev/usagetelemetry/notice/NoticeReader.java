@@ -101,7 +101,6 @@ public final class NoticeReader {
     }
   }
 
-  /** Parses the current JSON object, and returns the product that it names with its notices. */
   private Map.Entry<String, Notices> notices() {
     var values = new HashMap<String, String>();
     List<Line> lines = List.of();
@@ -220,10 +219,6 @@ public final class NoticeReader {
     return values;
   }
 
-  /**
-   * Returns the current JSON value as text. An object or an array is skipped, and yields an empty
-   * string.
-   */
   private String scalar() {
     var text = json.currentToken().isScalarValue() ? json.getString() : "";
     json.skipChildren();

@@ -98,7 +98,6 @@ public record Notices(
     return linesOf(version).stream().flatMap(line -> Stream.ofNullable(line.latest())).findFirst();
   }
 
-  /** Returns the release lines that contain a version, the narrowest first. */
   private List<Line> linesOf(PlacedVersion version) {
     return lines.stream()
         .filter(line -> version.isIn(line.numbers()) && !version.mayStandFor(line.numbers()))

@@ -7,12 +7,15 @@ package dev.usagetelemetry.profile;
  */
 public final class BuildLists {
 
-  /** The prefix of a tally's {@code of} that asks for all subtypes of a class. */
+  /**
+   * The prefix, in the {@code of} of a profile's {@code tally} field, that stands for a generated
+   * list of all subtypes of a class.
+   */
   public static final String SUBTYPES = "subtypes of ";
 
   /**
-   * The words after {@code entry of} or {@code exit of} in a counter's {@code on} that ask for all
-   * methods with an annotation.
+   * The words after {@code entry of} or {@code exit of} with which a profile counts the calls of
+   * all methods that have some annotation.
    */
   public static final String METHODS = "methods with ";
 

@@ -198,8 +198,8 @@ final class CaptureReader {
   }
 
   /**
-   * Returns the token of each hooked method if {@code on} is an object from methods to tokens;
-   * otherwise an empty map.
+   * Returns the label under which each hooked method is counted, if the profile's {@code on} is a
+   * JSON object from methods to labels; otherwise an empty map.
    */
   private Map<String, String> labels(Jsonc places) throws ProfileException {
     var labels = new HashMap<String, String>();

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Copies into each counting hook the texts that the message's tallies list for it. A hook needs
- * them long before the agent parses the message of a built-in profile.
+ * Copies into each counting hook the texts that the profile's {@code tally} fields want counted
+ * separately. A hook needs them long before the agent parses a built-in profile's fields.
  */
 final class CountedTexts {
 

@@ -75,8 +75,8 @@ final class CounterFields {
   }
 
   /**
-   * Returns the tokens (names in the message) that the profile gives to the hooked methods of the
-   * counters which these expressions name.
+   * Returns the labels under which the counters named by these expressions count their hooked
+   * methods separately; empty if the profile gives none.
    */
   List<String> labelsOf(List<Expr> expressions) {
     return expressions.stream()
@@ -91,9 +91,6 @@ final class CounterFields {
         .filter(hook -> expr instanceof Expr.Name name && name.name().equals(hook.slot()));
   }
 
-  /**
-   * Returns the span (state, uses or peak) that all these expressions share; empty if they differ.
-   */
   private Optional<Span> common(List<Expr> expressions) {
     var spans = expressions.stream().map(this::of).distinct().toList();
     return spans.size() > 1 ? Optional.empty() : spans.stream().findAny().orElse(now());
@@ -110,8 +107,8 @@ final class CounterFields {
   }
 
   /**
-   * Returns whether an operation preserves the span of its operands: a sum of uses counts uses, and
-   * the highest of several peaks is a peak.
+   * Returns whether an operation keeps the meaning of its operands: true for a sum of usage counts,
+   * and for the maximum of peaks.
    */
   private static boolean keeps(Expr expr, Span span) {
     if (expr instanceof Expr.Aggregate aggregate) {

@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@code message} part of a profile. The key of each expression is the type of its value,
- * so that no value lacks a type.
+ * Reads the {@code message} part of a profile, which declares the fields to send. Each expression
+ * stands under a key that names its type, such as {@code count}, so that no value lacks a type.
  */
 final class FieldReader {
 
@@ -107,10 +107,6 @@ final class FieldReader {
     return message;
   }
 
-  /**
-   * Returns whether a JSON object in a profile's message describes one field, and not a section (a
-   * group of fields).
-   */
   private static boolean isField(Jsonc json) throws ProfileException {
     for (var member : Keys.object(json).entrySet()) {
       if (member.getValue() instanceof Jsonc.Str text && !KEYS.contains(member.getKey())) {
@@ -125,8 +121,8 @@ final class FieldReader {
   }
 
   /**
-   * Refuses a text that looks like an expression (it contains a dot) but has no type, unless its
-   * key resembles a type. Other texts are left to be reported as mistyped keys.
+   * Throws if a profile has a dotted text, probably an expression, where a typed field belongs.
+   * Does not throw if the key resembles a type's name, since that is reported as a typo.
    */
   private static void requireNoBareExpression(String key, Jsonc.Str text) throws ProfileException {
     if (text.text().indexOf('.') > 0 && NearestKey.find(key, KINDS) == null) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a function call, such as {@code count(...)}. */
 final class FunctionReader {
 
   static final List<String> FUNCTIONS =
@@ -46,7 +45,6 @@ final class FunctionReader {
     Expr read() throws ProfileException;
   }
 
-  /** Parses the function of this name. Its opening parenthesis comes next. */
   Expr read(String name) throws ProfileException {
     lexer.expect("(");
     var read =

@@ -32,7 +32,6 @@ final class Keys {
     }
   }
 
-  /** Returns the members of a JSON object, or an empty map for null. */
   static Map<String, Jsonc> object(@Nullable Jsonc json) throws ProfileException {
     if (json == null) {
       return Map.of();
@@ -72,9 +71,6 @@ final class Keys {
     throw json.error("expected a string");
   }
 
-  /**
-   * Returns a single string or a non-empty array of strings as a list, or an empty list for null.
-   */
   static List<Jsonc.Str> strings(@Nullable Jsonc json) throws ProfileException {
     if (json == null) {
       return List.of();
@@ -104,10 +100,6 @@ final class Keys {
     return value;
   }
 
-  /**
-   * Returns the value of a key as a text that is safe to show to people, or null if the key is
-   * missing.
-   */
   @Nullable String displayText(String key) throws ProfileException {
     var value = members.get(key);
     return value == null ? null : displayText(key, string(value));
@@ -121,7 +113,6 @@ final class Keys {
     return ShownText.shortened(printableText(key, value));
   }
 
-  /** Returns the whole string, and refuses it if it has control characters. */
   static String printableText(String key, Jsonc.Str value) throws ProfileException {
     var fault = ShownText.unprintable(value.text());
     if (fault != null) {

@@ -2,7 +2,6 @@ package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr.Literal;
 
-/** The lexer for expressions: splits a text into names, constants and operators. */
 final class Lexer {
 
   static final String OF_THE_AGENT = "a profile cannot read the agent itself";
@@ -32,7 +31,6 @@ final class Lexer {
     return kind;
   }
 
-  /** Returns the text of the current token, for a string without its quotes. */
   String text() {
     return kind == Kind.STRING ? text.substring(from + 1, at - 1) : text.substring(from, at);
   }
@@ -41,7 +39,6 @@ final class Lexer {
     return kind != Kind.STRING && at - from == sign.length() && text.startsWith(sign, from);
   }
 
-  /** Consumes the current token if it is this operator or word, and returns whether it was. */
   boolean take(String sign) throws ProfileException {
     if (!is(sign)) {
       return false;
@@ -81,7 +78,6 @@ final class Lexer {
     return new ProfileException(0, problem + " " + here + " \"" + text + "\"");
   }
 
-  /** Returns the error for an expression that has valid syntax but is not allowed. */
   ProfileException refused(String why) {
     return new ProfileException(0, why + ". Look at \"" + text + "\"");
   }
@@ -139,7 +135,6 @@ final class Lexer {
     }
   }
 
-  /** Consumes the full name of a class: {@code a.b.C$D}. */
   String className() throws ProfileException {
     var name = new StringBuilder(take(Kind.NAME));
     while (take(".")) {

@@ -22,7 +22,6 @@ public final class NearestKey {
         : ", did you mean \"" + nearest + "\"?";
   }
 
-  /** Returns the {@link #hint} with final punctuation, to end a sentence. */
   static String sentence(String unknown, Collection<String> valid) {
     var hint = hint(unknown, valid);
     return hint.endsWith("?") ? hint : hint + ".";

@@ -254,7 +254,6 @@ public final class ProfileReader {
     return Keys.displayText("product", name);
   }
 
-  /** Returns the profile's company, or null if it is missing or blank. */
   private static @Nullable String company(Keys keys) throws ProfileException {
     var name = keys.displayText("company");
     return name == null || name.isBlank() ? null : name;

@@ -24,9 +24,6 @@ public final class ShownText {
         : unprintable(text);
   }
 
-  /**
-   * Shortens a text to at most {@link #MAX_LENGTH} characters, with an ellipsis if it was longer.
-   */
   static String shortened(String text) {
     if (text.length() <= MAX_LENGTH) {
       return text;
@@ -36,10 +33,6 @@ public final class ShownText {
     return text.substring(0, end) + "…";
   }
 
-  /**
-   * Returns an error text if the text contains a control character, and otherwise null. The length
-   * is not checked.
-   */
   static @Nullable String unprintable(String text) {
     for (var i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       if (!isPrintable(text.codePointAt(i))) {

@@ -46,8 +46,8 @@ final class VocabularyReader {
   }
 
   /**
-   * Parses {@code "of"}: a table from texts to tokens, or a list of texts that are tokens
-   * themselves.
+   * Adds to {@code tokens} the word that may be sent for each text of the server. A field's {@code
+   * "of"} is either a table of these, or a list of texts that are sent as they are.
    */
   private static void listed(Jsonc of, boolean states, Map<String, String> tokens)
       throws ProfileException {

@@ -53,8 +53,8 @@ public final class Applications {
   }
 
   /**
-   * Returns whether a hook whose method is missing has a substitute: another hook for the same
-   * configuration that has not missed its method in any loaded copy of its class.
+   * Returns whether another hook captures the same application configuration as this one, and has
+   * found its method in every loaded copy of its class.
    */
   private static boolean hasAlternative(Hook hook, Server framework) {
     for (var other : framework.configurationHooks()) {

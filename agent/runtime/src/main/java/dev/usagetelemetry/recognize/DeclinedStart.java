@@ -46,7 +46,6 @@ public final class DeclinedStart {
     return false;
   }
 
-  /** Stores the object that the hook would have captured if it had accepted the start. */
   void keepIn(CapturedObjects objects) {
     var woven = host.get();
     if (woven != null) {

@@ -36,8 +36,8 @@ public final class HookStates {
   }
 
   /**
-   * Returns the captures (objects that a profile takes from the server) with a hook that does not
-   * fit this version and no hook in place. Maps "capture NAME" to the reason.
+   * Maps "capture NAME" to the reason, for each object that the profile cannot capture in this
+   * version of the server: a hook for it could not be placed, and no other is in place.
    */
   public Map<String, String> missingCaptures() {
     var missing = new TreeMap<String, String>();

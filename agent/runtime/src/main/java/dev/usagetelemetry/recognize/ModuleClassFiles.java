@@ -29,12 +29,6 @@ final class ModuleClassFiles {
   private final Collection<String> hooked;
   private Class<?> @Nullable [] loaded;
 
-  /**
-   * Creates the finder.
-   *
-   * @param hooked the names of the classes that the profile hooks, whose class loaders are searched
-   *     too
-   */
   ModuleClassFiles(JvmClasses jvm, Collection<String> hooked) {
     this.jvm = jvm;
     this.hooked = hooked;

@@ -54,9 +54,9 @@ public final class NamedServer {
       """;
 
   /**
-   * The profile ids of libraries that a server named by the setting {@code product} takes
-   * precedence over. Before these profiles existed, such a server sent its own version, which must
-   * not turn into its library's.
+   * The profile ids of libraries that do not report if the setting {@code product} names the
+   * server. Before these profiles existed, such a server sent its own version, which must not turn
+   * into its library's.
    */
   private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
 

@@ -79,11 +79,10 @@ public final class Precedence {
   }
 
   /**
-   * Waits until a server that can report has started, or until a start is overdue. A start is
-   * expected if the classes of a vendor's product are loaded, or if something serves that cannot
-   * report.
-   *
-   * @return false if an expected start has not come within a minute, and none is in progress
+   * Waits until a server that may report has started, and returns true. Returns false if a start is
+   * expected but has not come within a minute, or half an hour while a thread is starting a server.
+   * In a branded jar, a start is expected once the vendor's classes are loaded; otherwise, once a
+   * server that may not report is serving.
    */
   public boolean awaitStart(Ticker ticker) throws IOException {
     var begin = ticker.nanos();
@@ -144,8 +143,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns how many nanoseconds of its grace period a server has used up when it counts as
-   * started. A worker (a service without a port) is recognized only after it has run for a minute.
+   * Returns how many nanoseconds of the wait for a higher-ranking server count as over: a minute
+   * for a service without a port, which is recognized only after that time, and otherwise 0.
    */
   private static long alreadyWaited(Server server) {
     return server.isWorker() ? GRACE_PERIOD : 0;

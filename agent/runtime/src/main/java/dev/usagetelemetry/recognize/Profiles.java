@@ -193,8 +193,8 @@ public final class Profiles {
   }
 
   /**
-   * Returns a profile for reading the product's own telemetry switch. The profile's message fields
-   * may be missing, to save parsing them.
+   * Returns a profile from which to read the product's own telemetry setting. A built-in profile
+   * may lack its message fields, to save parsing them.
    */
   public Profile forSwitch(String id) throws IOException {
     var own = operators.get(id);
@@ -248,7 +248,6 @@ public final class Profiles {
     }
   }
 
-  /** Reads a text resource of the agent's jar; empty if it is missing. */
   private static String text(String resource) throws IOException {
     try (var in = Profiles.class.getResourceAsStream(resource)) {
       return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);

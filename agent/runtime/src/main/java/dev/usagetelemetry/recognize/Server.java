@@ -25,7 +25,6 @@ public final class Server {
   private final String profile;
   private final CapturedObjects captured = new CapturedObjects();
 
-  /** The hooks that were woven into their method. */
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
 
   /**
@@ -39,7 +38,6 @@ public final class Server {
   /** Why a hook was not placed although its method exists, by the name of its capture. */
   private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
 
-  /** The thread that loaded the first of the server's hooked classes. */
   private volatile @Nullable WeakReference<Thread> firstThread;
 
   private volatile @Nullable WeakReference<Thread> startingThread;
@@ -78,12 +76,10 @@ public final class Server {
     return counters;
   }
 
-  /** Returns whether this hook, or an equal hook, was woven into its method. */
   boolean hasPlaced(Hook hook) {
     return placed.contains(hook);
   }
 
-  /** Returns whether any hook of the named capture was woven into its method. */
   boolean hasPlaced(String slot) {
     return haveSlot(placed, slot);
   }
@@ -117,12 +113,14 @@ public final class Server {
     }
   }
 
-  /** Returns whether the server's class exists, but not the method that would signal its start. */
+  /**
+   * Returns whether a loaded class lacks the method that would signal the server's start, and no
+   * other hook for the start is in place.
+   */
   public boolean cannotDetectStart() {
     return lacksStartMethod() && !signalsStart(placed);
   }
 
-  /** Returns whether a loaded class lacks the method that would signal the server's start. */
   boolean lacksStartMethod() {
     return signalsStart(missed);
   }
@@ -178,8 +176,8 @@ public final class Server {
   }
 
   /**
-   * Records that a hook has fired, and returns whether the call counts. A hook that must come after
-   * another hook is ignored until that hook has fired.
+   * Records that a hook has fired and returns true. Returns false and records nothing if the hook
+   * must come after another hook that has not fired yet.
    */
   public boolean acceptSignal(Hook hook) {
     if (lacksOneBefore(hook)) {
@@ -231,7 +229,6 @@ public final class Server {
     return hook.requiredSlot().isEmpty() && !hook.counts();
   }
 
-  /** Returns the hooks whose class is loaded, whether or not that class has their method. */
   List<Hook> hooks() {
     var all = new ArrayList<>(placed);
     all.addAll(missed);
@@ -365,7 +362,10 @@ public final class Server {
     declined = start;
   }
 
-  /** Accepts a start that a hook's condition rejected earlier, if its method is still running. */
+  /**
+   * Counts the server as started if it never has and the method of a start hook still runs,
+   * although the hook's condition (such as having a port) rejected that call.
+   */
   void acceptDeclinedStart() {
     var start = declined;
     if (start != null && !everStarted && start.goesOn() && acceptSignal(start.hook())) {

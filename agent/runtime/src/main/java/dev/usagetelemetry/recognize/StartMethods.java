@@ -33,8 +33,8 @@ final class StartMethods {
    * Returns whether this version of the product has none of the methods that would signal its
    * start.
    *
-   * @param isAlone whether no known server reports in this JVM; only then does a missing class
-   *     count, besides a missing method
+   * @param isAlone whether no known server reports in this JVM; otherwise a missing class proves
+   * nothing, and only a loaded class without the method does
    */
   boolean areMissing(boolean isAlone, String mainClass) {
     var hasLoadedCode = server != null && server.hasLoadedCode();
@@ -78,10 +78,6 @@ final class StartMethods {
     return false;
   }
 
-  /**
-   * Returns the class loader of one of the product's hooked classes, or else the system class
-   * loader.
-   */
   private @Nullable ClassLoader loader() {
     if (server != null) {
       var loaded = jvm.loaded();

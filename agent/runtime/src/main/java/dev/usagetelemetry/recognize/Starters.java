@@ -50,7 +50,8 @@ public final class Starters {
    */
   public static boolean isStandalone(Server server) {
     var stack = server.starters();
-    // If the start was not on the main thread, the stack does not show which code caused it.
+    // Not standalone if the stack is empty or begins in the JDK: the server was not started on the
+    // main thread, so the stack does not show which code caused it.
     if (stack.isEmpty() || stack.get(stack.size() - 1).startsWith("java.")) {
       return false;
     }

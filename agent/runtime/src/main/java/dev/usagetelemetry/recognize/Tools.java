@@ -92,8 +92,8 @@ public final class Tools {
   public static boolean isTool(String command) {
     var jar = command.indexOf(".jar");
     var blank = command.indexOf(' ');
-    // A jar's path may contain blanks. If the first word looks like a path, the program reaches up
-    // to ".jar" and not just to the first blank.
+    // A jar's path may contain spaces. So if the command begins with a path, the program's name
+    // includes everything through ".jar", and does not end at the first space.
     var first = blank < 0 ? command : command.substring(0, blank);
     var isPath = jar >= 0 && (first.indexOf('\\') >= 0 || first.startsWith("/"));
     var program = isPath ? command.substring(0, jar + ".jar".length()) : first;

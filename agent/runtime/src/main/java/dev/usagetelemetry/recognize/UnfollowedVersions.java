@@ -30,12 +30,12 @@ public final class UnfollowedVersions {
   }
 
   /**
-   * Returns the names of the products in this JVM whose start the agent cannot detect in their
-   * version.
+   * Returns the names of the products in this JVM whose version has no method by which the agent
+   * detects a start.
    *
-   * @param reporting the server that reports, or null. If it is a product, the result is empty,
-   *     since other products are its libraries. If it is a framework or a container, a product is
-   *     listed only if the class that would signal its start is loaded
+   * @param reporting the server that reports, or null. If its rank is {@code PRODUCT}, the result
+   * is empty, since other products are its libraries. If it is a framework or a container, a
+   * product is listed only if the class that should signal its start is loaded
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();
@@ -72,8 +72,8 @@ public final class UnfollowedVersions {
   }
 
   /**
-   * Returns whether a known product is in this JVM although no placed hook would ever signal a
-   * start and so wake the agent.
+   * Returns whether a known product is in this JVM while no product has a hook in place that would
+   * signal its start, so that the agent would never be woken.
    */
   public boolean mayMissTheStart() throws IOException {
     for (var server : servers.values()) {
