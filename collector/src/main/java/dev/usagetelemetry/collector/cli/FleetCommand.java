@@ -36,7 +36,6 @@ final class FleetCommand implements Callable<Integer> {
 
   private static final List<String> DEFAULT_PRODUCTS = List.of("kafka", "tomcat", "cassandra");
 
-  /** The number of days that are stored between two progress messages. */
   private static final int PROGRESS_INTERVAL_DAYS = 10;
 
   @Option(

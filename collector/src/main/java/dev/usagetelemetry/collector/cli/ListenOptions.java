@@ -4,7 +4,6 @@ import dev.usagetelemetry.collector.server.Listening;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options of all commands that receive messages over HTTP. */
 final class ListenOptions {
 
   @Option(

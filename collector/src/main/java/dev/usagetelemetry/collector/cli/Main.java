@@ -139,7 +139,6 @@ public final class Main implements Runnable {
     throw failure;
   }
 
-  /** Prints what is wrong with the options, without the long help. */
   private static int refused(ParameterException refused) {
     var command = refused.getCommandLine();
     var line = String.valueOf(refused.getMessage()).lines().findFirst().orElse("");

@@ -26,7 +26,6 @@ final class ProductOptions {
               + " command 'dictionary --format json-schema' writes it. Repeatable: the schemas of one product add up.")
   private List<Given> given = new ArrayList<>();
 
-  /** A value of {@code --schema}: a file, and the product id if it was given as {@code ID=FILE}. */
   private record Given(Optional<String> id, Path file) {
     NamedSchema named() {
       return id.map(name -> new NamedSchema(name, file)).orElseGet(() -> NamedSchema.of(file));

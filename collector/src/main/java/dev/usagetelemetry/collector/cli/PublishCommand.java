@@ -41,7 +41,6 @@ final class PublishCommand implements Callable<Integer> {
 
   private static final int ALERT = 3;
 
-  /** Where the messages are read from: either a data folder or OpenSearch. */
   private static final class Source {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = StorageHelp.FOLDER)

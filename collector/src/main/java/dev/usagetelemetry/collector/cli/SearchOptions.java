@@ -12,7 +12,6 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options of all commands that use OpenSearch. */
 final class SearchOptions {
 
   static final String PREFIX = "opensearch:";

@@ -8,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options of all commands that can listen on a port. */
 final class ServerOptions {
 
   @Option(
@@ -51,11 +50,6 @@ final class ServerOptions {
     return listening;
   }
 
-  /**
-   * Prints the URL on which the collector listens.
-   *
-   * @param port the port that was actually bound
-   */
   void printAddress(int port, int products) {
     System.out.printf("Listening on %s, for %d products%n", url(port), products);
   }

@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "store", description = "Reads messages from a Kafka topic and stores them.")
 final class StoreCommand implements Callable<Integer> {
 
-  /** Where the messages are stored: either a data folder or OpenSearch. */
   private static final class Place {
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = StorageHelp.FOLDER)

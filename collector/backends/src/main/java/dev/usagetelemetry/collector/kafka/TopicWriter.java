@@ -122,7 +122,6 @@ public final class TopicWriter implements Destination, AutoCloseable {
     return last != null && System.nanoTime() - last < TimeUnit.SECONDS.toNanos(BACKOFF_SECONDS);
   }
 
-  /** Sends the pending messages, and closes the clients. */
   @Override
   public void close() {
     clockWatch.close();

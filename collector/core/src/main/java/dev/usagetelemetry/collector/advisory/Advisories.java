@@ -79,7 +79,10 @@ public final class Advisories {
     return !ages.isEmpty() || !emptySources.isEmpty();
   }
 
-  /** Returns the date of the oldest source of advisories, or empty if no source has a date. */
+  /**
+   * Returns the oldest downloaded source of advisories with its date, or the oldest other source if
+   * none is a download. It is empty if no source has a date.
+   */
   public Optional<AsOf> asOf() {
     return AsOf.oldest(ages);
   }

@@ -23,8 +23,8 @@ record ApiPage(String name, Set<OsvPackage> packages, boolean isLast) {
   }
 
   /**
-   * Returns the pages of queries whose last page is missing from {@code pages}, so that records may
-   * be missing.
+   * Returns the saved pages of those OSV API queries whose last page is not in {@code pages}. Such
+   * a query may lack records.
    */
   static Set<ApiPage> unfinished(List<ApiPage> pages) {
     var finished =

@@ -89,7 +89,6 @@ final class OsvRange {
     return new Read(limited(ranges()), List.of());
   }
 
-  /** Returns whether the events alternate between a start and an end. */
   private boolean alternate(List<Event> sequence) {
     return IntStream.range(0, sequence.size())
         .allMatch(at -> (sequence.get(at).kind == null) == (at % 2 == firstBeginning()));

@@ -76,7 +76,6 @@ record OsvRecord(
       @Nullable PlacedVersion firstListed,
       @Nullable PlacedVersion lastListed) {}
 
-  /** Returns whether a JSON value looks like an OSV record. */
   static boolean matches(JsonNode json) {
     return !json.path("id").stringValue("").isBlank()
         && (json.has("affected") || json.has("modified"));

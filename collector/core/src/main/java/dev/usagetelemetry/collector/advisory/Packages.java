@@ -40,8 +40,8 @@ final class Packages {
         add(product.id(), product.packages());
         named.add(product.id());
       } else if (stock != null) {
-        // An earlier release wrote this schema of a built-in product without packages, so use the
-        // built-in list.
+        // This built-in product's schema is from an earlier release and names no packages, so use
+        // the built-in ones.
         add(product.id(), stock.packages());
       } else {
         lacking.add(product.id());
@@ -64,7 +64,6 @@ final class Packages {
     }
   }
 
-  /** Returns whether a product's own schema declares its packages. */
   boolean areNamedBy(String id) {
     return named.contains(id);
   }
@@ -83,7 +82,6 @@ final class Packages {
     return coveredByMavenExport;
   }
 
-  /** Returns the ids of the products, components and libraries that declare this package. */
   Set<String> owners(OsvPackage of) {
     return found.computeIfAbsent(of, this::search);
   }

@@ -49,7 +49,6 @@ public final class VersionIndex {
     return position(version) < placed.size();
   }
 
-  /** Returns the positions of the versions that could be parsed and ordered. */
   BitSet placed() {
     var all = new BitSet();
     all.set(0, placed.size());

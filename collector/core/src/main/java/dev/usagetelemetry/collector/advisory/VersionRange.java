@@ -93,7 +93,6 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
         .toList();
   }
 
-  /** Returns the part of this range that lies before {@code limit}. */
   VersionRange before(PlacedVersion limit) {
     var cut = new End(limit, Kind.LIMIT);
     var endsEarlier = end != null && !end.isAfter(limit);

@@ -130,9 +130,10 @@ public record Rule(Kind kind, int percent) {
                 .map(Point::figure)
                 .findFirst()
                 .orElse(null);
-        // If the version's number is hidden now, its upper bound is used: all nodes that no named
-        // version has, or just below the threshold. If "other" is hidden too, one number is
-        // approximate, so that remainder is doubled.
+        // If the version now has too few installations for a number, assume the most nodes that it
+        // can have: all nodes outside the shown versions, or one below the threshold. That
+        // remainder is doubled if "other" is hidden too, because one shown number is then
+        // approximate.
         var today = points.stream().filter(point -> point.since().equals(product.day())).toList();
         var named = today.stream().filter(point -> !point.series().equals(Grouping.OTHER)).toList();
         var other =

@@ -122,8 +122,8 @@ public final class Installations {
   }
 
   /**
-   * Counts the installations of a span if most have ids that survive a restart. The others are
-   * assumed to come and go at the same rate.
+   * Estimates the installations of a span if most have ids that survive a restart. Those without
+   * such ids are assumed to come and go at the same rate.
    */
   private double byIds(DaySpan span, Population population, NodesWithoutIds nameless) {
     var withIds = sum(span, day -> named(day, Population.IN_USE));

@@ -65,7 +65,6 @@ final class NodesWithoutIds {
    */
   private static final double IN_TIME = Math.pow(23.0 / 24, 2);
 
-  /** The tolerance for comparing sums of fractions of installations. */
   private static final double EPSILON = 1e-6;
 
   private static final int WEEK = 7;
@@ -175,8 +174,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns how many of a day's processes of one age ended before they were four days old, or three
-   * if only that is known. The result is empty if the days that would show it are not stored.
+   * Returns how many of the processes that were {@code age} days old on {@code day} stopped before
+   * they were four days old (three, if that later day is not stored). It is empty if the needed
+   * days are not stored.
    */
   private OptionalDouble endingEarly(LocalDate day, int age) {
     var ages = days.get(day);
@@ -253,8 +253,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns how many of a group of processes reached their third day of uptime, which falls on
-   * {@code day}. If that day is not stored, the survival rate of all days is applied to the group.
+   * Returns how many processes were in their third day of uptime on {@code day}. If that day is not
+   * stored, estimates it from the earlier number {@code processes} and the survival rate of all
+   * days.
    */
   private double third(LocalDate day, double processes, double onAllDays) {
     var ages = days.get(day);

@@ -75,7 +75,6 @@ record ClusterFields(
     return field.kind() == kind && field.column().equals(name);
   }
 
-  /** Returns an SQL condition that is true if the message has an id of the whole cluster. */
   String hasClusterId() {
     return "(coalesce(%s) IS NOT NULL)".formatted(String.join(", ", ids));
   }
@@ -95,10 +94,6 @@ record ClusterFields(
     return isIn("Follower", "Candidate", "ReadOnlyReplica", "Client");
   }
 
-  /**
-   * Returns an SQL condition that is true if the message says nothing about the size of its
-   * cluster.
-   */
   String hasNoSize() {
     return "(%s IS NULL AND %s IS NULL)".formatted(memberCount, size);
   }

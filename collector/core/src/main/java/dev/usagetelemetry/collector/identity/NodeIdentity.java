@@ -124,7 +124,6 @@ public final class NodeIdentity {
         : "(%s > 0 OR %s)".formatted(share().most(), fields.hasClusterId());
   }
 
-  /** Returns an SQL expression for the list of the cluster members' ids in a message. */
   String members() {
     return fields.members();
   }
@@ -138,7 +137,8 @@ public final class NodeIdentity {
   }
 
   /**
-   * Returns the fraction of an installation that a node counts as if no id links it to other nodes.
+   * Returns SQL for the bounds of the fraction of an installation that a node counts as if no id
+   * links it to other nodes.
    */
   public Share share() {
     return leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);

@@ -13,7 +13,6 @@ final class CloudEvents {
 
   private CloudEvents() {}
 
-  /** Returns whether a body is a CloudEvent or a batch of CloudEvents. */
   static boolean matches(JsonNode body) {
     return (body.isArray() ? body.path(0) : body).has("specversion");
   }

@@ -52,9 +52,6 @@ final class KnownFields {
         : lost.field();
   }
 
-  /**
-   * Returns whether a value, or one of its direct children, is a string that starts like a version.
-   */
   private static boolean hasVersion(JsonNode value) {
     return Stream.concat(Stream.of(value), value.valueStream())
         .anyMatch(each -> VERSION.matcher(each.stringValue("")).lookingAt());

@@ -61,8 +61,7 @@ public final class MessageReader {
             JsonBody.parse("{\"version\":\"1.0.0\",\"uptime\":\"00:00:01\"}".getBytes(UTF_8));
         read(product, "", new Delivery("", null, body), notALoss -> {});
       } catch (RefusedRequest alsoReadsIt) {
-        // The product's schema may have neither field. A refusal has loaded the classes just as
-        // well.
+        // A refusal is harmless here: this synthetic message only serves to load the classes.
       }
     }
   }

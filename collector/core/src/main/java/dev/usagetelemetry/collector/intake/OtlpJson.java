@@ -44,7 +44,6 @@ final class OtlpJson implements OtlpEncoding {
 
   private OtlpJson() {}
 
-  /** Returns whether a body is an OTLP logs request in JSON. */
   static boolean matches(Slice body) {
     try (var in = parser(body)) {
       return in.nextToken() == JsonToken.START_OBJECT && findValue(in, Field.RESOURCE_LOGS);

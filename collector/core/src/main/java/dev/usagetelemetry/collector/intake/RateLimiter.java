@@ -47,7 +47,6 @@ public final class RateLimiter {
     this.key = newKey(clock.millis() / DAY);
   }
 
-  /** Counts a request, and returns whether its address is still within the limit. */
   boolean allows(String address) {
     return maxPerMinute == 0 || count(address) <= maxPerMinute;
   }

@@ -73,7 +73,6 @@ final class Refusals {
     losses.expect(product, Reason.values());
   }
 
-  /** Counts one refused message, or one request that was refused as a whole. */
   void count(Post post, RefusedRequest refused) {
     count(post, refused, Reason.of(refused.status()));
   }

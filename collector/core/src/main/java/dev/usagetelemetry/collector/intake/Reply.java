@@ -27,7 +27,6 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
         .withAdvice(RetryDelay.AGENT);
   }
 
-  /** Adds {@code Retry-After} or {@code Accept-Encoding} if the status calls for that header. */
   private Reply withAdvice(RetryDelay delay) {
     if (status == 415) {
       return with("Accept-Encoding", Compression.SUPPORTED);

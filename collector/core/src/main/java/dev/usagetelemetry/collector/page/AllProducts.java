@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 record AllProducts(Figures figures, Inventory inventory) {
 
-  /** A tile at the top of the section, with the number of nodes that have one risk. */
   record Top(RiskCounts answer) {
 
     String words() {

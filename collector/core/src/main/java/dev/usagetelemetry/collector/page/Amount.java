@@ -19,7 +19,6 @@ record Amount(String number, String unit) {
    */
   private static final int MIN_TOTAL_FOR_PERCENT = 100;
 
-  /** Formats the shares of one product as text. */
   record Format(Threshold threshold, Counted counted) {
 
     static Format of(Figures figures, Figures.ProductFigures product) {

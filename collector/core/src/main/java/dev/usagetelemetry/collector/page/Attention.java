@@ -141,7 +141,6 @@ record Attention(
     return Optional.ofNullable(product.exposure());
   }
 
-  /** Returns whether the end of support is known for at least one installation. */
   private boolean hasDates() {
     return statement(Kind.SUPPORT_UNKNOWN)
         .filter(each -> !each.share().total().equals(each.share().count()))

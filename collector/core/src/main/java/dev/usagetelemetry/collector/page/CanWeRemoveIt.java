@@ -44,7 +44,6 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
   /** One week's bar in the trend of a feature. Its height is a percentage of the highest bar. */
   record Bar(Week week, String amount, long height) {}
 
-  /** Formats a feature's users in the last 7, 30 or 90 days. */
   record Period(Window window) {
 
     long days() {

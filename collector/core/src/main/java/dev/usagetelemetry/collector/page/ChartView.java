@@ -105,7 +105,6 @@ record ChartView(
     return sum > total.number().longValue() && percent > 101;
   }
 
-  /** Returns the CSS class that sets the chart's width and layout. */
   String layout() {
     if (tally != null || chart.hasUses()) {
       return "tally";

@@ -79,8 +79,8 @@ final class PageCharts {
   }
 
   /**
-   * Reduces a chart over time to the lines that come first in the bar chart {@code shares}, which
-   * are the most used.
+   * Reduces the line chart {@code all} to its eight most used lines, in the order of the bar chart
+   * {@code shares}.
    */
   private static Chart lines(Chart all, Chart shares) {
     var known = all.columns();

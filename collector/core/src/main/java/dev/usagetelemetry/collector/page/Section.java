@@ -82,7 +82,6 @@ record Section(
         .orElse(null);
   }
 
-  /** A sentence on the first screen: a share, and the phrase that describes it. */
   record Remark(Amount amount, String predicate) {}
 
   @Nullable Remark upToDate() {

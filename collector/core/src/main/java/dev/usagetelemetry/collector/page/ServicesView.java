@@ -65,7 +65,6 @@ record ServicesView(
     return download != null && download.isStale(figures.made()) ? download.day() : null;
   }
 
-  /** Returns the JSON from which the page's script writes the table as a CSV file. */
   String csvData() {
     return Html.inScript(JsonMapper.shared().writeValueAsString(ServicesCsvData.of(rows)));
   }
@@ -90,8 +89,9 @@ record ServicesView(
   }
 
   /**
-   * Returns the warning that a search shows if it finds nothing. It names no libraries, because a
-   * library that is checked in one service may run unchecked in another.
+   * Returns the warning that unchecked software may be affected, which is shown if a search of the
+   * services finds nothing. It names no libraries, because a library that is checked in one service
+   * may run unchecked in another.
    */
   String scope() {
     return rows.stream().allMatch(row -> row.checked().isEmpty())

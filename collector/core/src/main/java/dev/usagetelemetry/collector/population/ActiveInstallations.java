@@ -232,8 +232,8 @@ public final class ActiveInstallations {
   }
 
   /**
-   * Returns an SQL condition that is true if the row's {@code _installation} is active and has ids
-   * that survive a restart.
+   * Returns an SQL condition that is true if the row's {@code _installation} counts as active, and
+   * is identified by ids that survive a restart.
    */
   String isCounted() {
     return "_installation IN (SELECT _installation FROM %s WHERE _counted AND _linked)"

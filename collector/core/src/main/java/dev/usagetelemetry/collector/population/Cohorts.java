@@ -41,7 +41,8 @@ final class Cohorts {
   record Cohort(boolean isLinked, boolean looksShortLived, LocalDate interval, long kind) {}
 
   /**
-   * The number of members in a group of alike installations.
+   * The number of installations or nodes in a cohort (a group with the same versions and rough
+   * size).
    *
    * @param inSecondDay those that no id identifies and that had been up for one to two days
    * @param absent those that had stopped reporting before the last day of the previous 90-day ids
@@ -115,13 +116,13 @@ final class Cohorts {
     }
   }
 
-  /** The installations of a week, divided into long-lived and short-lived ones. */
   private record Fleet(Week lasting, Week shortLived) {}
 
   /**
-   * The result of filling up a week's latest interval to the size of its busiest one.
+   * The installations that count for a week, after its latest day or period was filled up to the
+   * size of its busiest one.
    *
-   * @param counted the whole latest interval, and the installations taken from the busiest one
+   * @param counted all of the latest day or period, plus those taken from the busiest
    * @param substitutes servers that look short-lived, but are taken for restarts of missing ones
    */
   private record TopUp(Week counted, KindCounts substitutes) {}
@@ -129,11 +130,11 @@ final class Cohorts {
   private Cohorts() {}
 
   /**
-   * Returns how many members of each cohort count as active.
+   * Returns how many members of each cohort (group of alike installations) count as active.
    *
-   * @param lastDay the last day that is over; a later interval is today
+   * @param lastDay the last day that is over
    * @param onlyAfterChange how many long-lived installations are expected to have reported in this
-   *     week only after all ids changed; see {@link Returners}
+   * week only after all ids changed; see {@link Returners}
    */
   static List<Quota> quotas(List<Size> sizes, LocalDate lastDay, long onlyAfterChange) {
     var linked = sizes.stream().filter(size -> size.cohort.isLinked).toList();
@@ -147,8 +148,8 @@ final class Cohorts {
   }
 
   /**
-   * Returns how many members of each cohort count as active. Either all or none of the cohorts must
-   * have ids that identify them across days.
+   * Returns how many members of each cohort (group of alike installations) count as active. Either
+   * all or none of the cohorts must have ids that identify them across days.
    *
    * @param latest the latest days within which no long-lived installation is counted twice
    */
@@ -191,9 +192,9 @@ final class Cohorts {
   }
 
   /**
-   * Counts the installations that ids identify, and adds to the days before all ids changed those
-   * that have reported only afterward, such as laptops. The added ones are assumed to run the same
-   * versions as the others that do not report every day.
+   * Counts the installations that have lasting ids, and adds {@code returners} to the days before
+   * all ids changed. Those have reported only after the change, like a laptop, and are assumed to
+   * run the same versions as others that skip days.
    */
   private static Fleet withReturners(List<Size> sizes, LocalDate change, long returners) {
     var beforeChange =
@@ -219,9 +220,9 @@ final class Cohorts {
   }
 
   /**
-   * Counts the nodes that no id identifies, less the processes of earlier days that only looked
-   * short-lived: those still up on the next day, and restarts of servers that the busiest day
-   * already counts.
+   * Counts the nodes without lasting ids. On days before {@code lastDay}, it drops those that only
+   * looked short-lived: processes still up on the next day, and restarts of servers that the
+   * busiest day already counts.
    */
   private static Fleet withoutRestarts(List<Size> sizes, LocalDate lastDay) {
     var seen = asSeen(sizes);
@@ -237,9 +238,10 @@ final class Cohorts {
   }
 
   /**
-   * Counts the latest interval in full, and fills it up to the size of the busiest interval.
+   * Counts all installations of the week's latest day or period, and adds missing ones from its
+   * busiest until the total is as high as there.
    *
-   * @param available installations that may fill the place of a missing one of the same kind
+   * @param available installations that may replace a missing one with the same versions and size
    */
   private static TopUp topUp(Week week, LocalDate latest, KindCounts available) {
     var busiest = week.busiestUntil(latest);

@@ -21,7 +21,6 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return new DaySpan(day, day);
   }
 
-  /** Returns the span of the given length that ends on the given day. */
   public static DaySpan until(LocalDate last, int days) {
     return new DaySpan(last.minusDays(days - 1L), last);
   }

@@ -41,7 +41,8 @@ public interface Days {
   }
 
   /**
-   * Works like {@link #summary}, but lets an implementation cache the rows of each day separately.
+   * Returns the rows that {@code reader} computes for a span. An implementation may cache each
+   * day's rows separately, under the key {@code query}.
    */
   default <T extends Daily> List<T> daily(
       Class<T> type, DaySpan span, String query, Reader<T> reader) throws SQLException {

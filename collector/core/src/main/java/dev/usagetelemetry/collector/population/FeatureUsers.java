@@ -204,9 +204,9 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns the counts of the busiest 90-day period of ids, plus the busiest day of the nodes that
-   * no id identifies. Periods are not added up, because an installation would count once with its
-   * old ids and once with its new ids.
+   * Returns the user counts of the 90-day id period with the most users, plus those of the busiest
+   * day for nodes without lasting ids. Periods are not added up, because an installation would
+   * count once with its old ids and once with its new ids.
    */
   private Users busiest(Stream<Found> rows, DaySpan span) {
     var isWeek = span.equals(active.week());
@@ -227,8 +227,8 @@ public final class FeatureUsers {
   }
 
   /**
-   * Adds the counts of the long-lived installations that ids identify to the busiest single day of
-   * all others.
+   * Returns the user counts of the long-lived installations with lasting ids, plus those of all
+   * others on the day on which they had the most users.
    */
   private static Users atATime(List<Found> rows) {
     var largest = new HashMap<Boolean, Users>();

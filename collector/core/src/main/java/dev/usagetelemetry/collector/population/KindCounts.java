@@ -49,12 +49,10 @@ final class KindCounts {
     return new KindCounts(differences);
   }
 
-  /** Returns the smaller of the two counts for each kind. */
   KindCounts min(KindCounts other) {
     return minus(minus(other));
   }
 
-  /** Returns the larger of the two counts for each kind. */
   KindCounts max(KindCounts other) {
     return plus(other.minus(this));
   }

@@ -145,7 +145,10 @@ public final class Messages {
     return span;
   }
 
-  /** Returns the {@link #span}, extended to today if the figures may show an unfinished day. */
+  /**
+   * Returns the days that the figures show: the stored days that are over, and today if an
+   * unfinished day may be shown.
+   */
   public DaySpan shown() {
     return shown;
   }
@@ -178,8 +181,8 @@ public final class Messages {
   }
 
   /**
-   * Returns the given number of days up to the {@link #end}, as far as they are stored, and also
-   * today if the figures show it.
+   * Returns the stored part of the last {@code days} days, which normally end yesterday ({@link
+   * #end}), plus today if the figures show it.
    */
   public DaySpan lastDays(int days) {
     return new DaySpan(end.minusDays(days - 1L), shown.to()).and(shown).orElseThrow();
@@ -231,12 +234,15 @@ public final class Messages {
             .formatted(week, NodeIdentity.HAS_ID, ServiceColumns.SERVICE));
   }
 
-  /** Returns messages without the columns that this view adds, which makes them cheaper to read. */
+  /**
+   * Returns a span's messages as they are stored, without the columns about their installation,
+   * which is cheaper to read.
+   */
   public Relation stored(DaySpan days) throws SQLException {
     return source.during(days);
   }
 
-  /** Returns the messages of a span, with the columns that this view adds. */
+  /** Returns the messages of a span, with added columns that assign each to its installation. */
   public Relation during(DaySpan days) throws SQLException {
     var parts = new ArrayList<String>();
     for (var part : days.byIds()) {
@@ -289,8 +295,8 @@ public final class Messages {
   }
 
   /**
-   * Runs queries that read this view under the name {@code messages} and group it by day. The rows
-   * may come from a cache.
+   * Runs SQL queries that group a span's messages by day, and returns their rows, which may be
+   * cached. The queries read the table {@code messages}, as {@link #during} returns it.
    */
   public <T extends Days.Daily> List<T> daily(Class<T> type, DaySpan days, List<String> queries)
       throws SQLException {
@@ -338,9 +344,11 @@ public final class Messages {
   }
 
   /**
-   * Runs a query that reads a {@link Roster}'s table under the name {@code installations}.
+   * Runs a query on the table {@code installations}, which has a row for each installation with
+   * lasting ids ({@link Roster}), and returns its rows.
    *
-   * @param days a span within one period of ids that begins with that period's first stored day
+   * @param days a span within one 90-day period of ids that begins with that period's first stored
+   * day
    */
   public <T> List<T> ofInstallations(Class<T> type, DaySpan days, String query)
       throws SQLException {

@@ -67,7 +67,7 @@ public final class PackedMessages implements Days {
   }
 
   /**
-   * Creates the view of these files in which the days before {@code today} count as finished.
+   * Returns the product's messages, in which the days before {@code today} count as finished.
    *
    * @param source this object, or a cache around it
    */

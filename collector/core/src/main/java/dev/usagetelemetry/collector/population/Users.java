@@ -36,8 +36,8 @@ public record Users(Part all, Part reporting, Part users) {
     }
 
     /**
-     * Scales the size. The lower bound is never scaled up, because it decides whether a group is
-     * large enough to be shown.
+     * Multiplies the size by {@code factor}. The lower bound of the installations is only ever
+     * scaled down, because it decides whether a group is large enough to be shown.
      */
     Part times(double factor) {
       return new Part(seen, size * factor, installations * Math.min(1, factor));
@@ -61,9 +61,9 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /**
-   * Scales these counts to the total of the active installations, which differs only if ids do not
-   * link all days. The users are always scaled down, but up only if everybody who reports the field
-   * is a user.
+   * Scales these counts so that all installations add up to {@code total}, from which they differ
+   * only if ids do not link all days. The users are scaled up only if everybody who reports the
+   * field is a user.
    */
   Users scaledTo(double total) {
     var factor = all.size == 0 || Math.abs(all.size - total) < 1e-6 ? 1 : total / all.size;
@@ -72,8 +72,9 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /**
-   * Returns the users as a whole number. Rounding never turns "some" into "all": if an installation
-   * was seen without a use, the users stay at least 1 below the reporting installations.
+   * Returns the installations that use the feature, rounded to a whole number. If any was seen
+   * without a use, the result stays at least 1 below those that report the feature, so that "some"
+   * never becomes "all".
    */
   public Part using() {
     var most = reporting.count() - (users.seen < reporting.seen ? 1 : 0);

@@ -208,7 +208,6 @@ final class EndOfLifeFile {
     }
   }
 
-  /** Reads an array of releases, and returns the needed keys and values of each. */
   private List<Map<String, String>> releases() throws IOException {
     var all = new ArrayList<Map<String, String>>();
     while (nextObject()) {
@@ -248,7 +247,6 @@ final class EndOfLifeFile {
     return text;
   }
 
-  /** Advances to the next object in the current array, and returns false at the array's end. */
   private boolean nextObject() {
     while (json.nextToken() != JsonToken.END_ARRAY) {
       if (json.isExpectedStartObjectToken()) {

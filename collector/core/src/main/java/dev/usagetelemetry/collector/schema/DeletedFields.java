@@ -25,7 +25,6 @@ public record DeletedFields(List<String> names) {
     return names.stream().anyMatch(name -> field.equals(name) || field.startsWith(name + "."));
   }
 
-  /** Returns whether any deleted field belongs to this section. */
   public boolean areIn(String section) {
     return names.stream().anyMatch(name -> name.startsWith(section + "."));
   }

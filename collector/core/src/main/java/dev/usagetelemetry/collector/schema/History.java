@@ -118,8 +118,8 @@ public final class History {
   }
 
   /**
-   * Returns whether the result of {@link #mayReport} holds for every message of the era (version
-   * range), because all its releases are known and agree.
+   * Returns whether all releases of the era (version range) are known and agree on whether they can
+   * report the field, or its value {@code word} if that is not empty.
    */
   public boolean isCertain(Era era, SchemaField field, String word) {
     return era.isCertain()

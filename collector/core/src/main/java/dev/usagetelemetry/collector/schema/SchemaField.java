@@ -131,16 +131,16 @@ public record SchemaField(
   }
 
   /**
-   * Returns the name under which {@link #UNKNOWN} lists this field if its value was dropped. For an
-   * entry in counts or versions by name, that is the enclosing field's name.
+   * Returns the name under which a message lists this field if the collector dropped its value: its
+   * dotted JSON path, or for an entry in counts or versions by name, the enclosing field's name.
    */
   public String sentKey() {
     return isListed ? sentAs.get(0) : String.join(".", sentAs);
   }
 
   /**
-   * Returns the entries of {@link #UNKNOWN} that would show that the intake dropped this field from
-   * a message: the names and digests of the field and of its section.
+   * Returns the entries that, in a message's list of dropped fields, would show that this field was
+   * dropped: the names and hashes of the field and of its section.
    */
   public List<String> dropMarkers() {
     return Stream.concat(Stream.of(sentKey(), sentAs.get(0)), digests().stream())
@@ -149,8 +149,8 @@ public record SchemaField(
   }
 
   /**
-   * Returns the entries of {@link #UNKNOWN} that would show that this field or its section was
-   * dropped because no schema had it when the message arrived.
+   * Returns the hashes of the names of this field and its section. A message lists one if that
+   * field was dropped because no schema had it yet.
    */
   public List<String> digests() {
     return Stream.of(sentKey(), sentAs.get(0)).distinct().map(SchemaField::digest).toList();

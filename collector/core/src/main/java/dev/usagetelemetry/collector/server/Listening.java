@@ -23,10 +23,6 @@ public record Listening(
     Networks proxies,
     @Nullable Path keyStore,
     Access access) {
-  /**
-   * Returns whether the server listens on a loopback address, so that only this machine can
-   * connect.
-   */
   public boolean isLoopback() {
     try {
       return !host.isEmpty() && InetAddress.getByName(host).isLoopbackAddress();

@@ -34,7 +34,6 @@ final class DamagedFiles {
     this.spill = spill;
   }
 
-  /** Returns whether a damaged file could be the cause of this failure. */
   static boolean mayExplain(Throwable failure) {
     var cause = failure.getCause();
     return failure instanceof SQLException
@@ -42,7 +41,6 @@ final class DamagedFiles {
         : cause != null && mayExplain(cause);
   }
 
-  /** Returns whether a Parquet file is readable, by hashing every value in it. */
   static boolean isIntact(Connection connection, Path file) throws SQLException {
     try {
       Rows.of(connection, "SELECT max(hash(*COLUMNS(*))) FROM " + DuckDb.messages(List.of(file)));

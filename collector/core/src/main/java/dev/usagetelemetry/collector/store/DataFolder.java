@@ -241,7 +241,6 @@ public final class DataFolder {
     }
   }
 
-  /** Removes all cached summaries of the products whose id matches. */
   void removeSummaries(Predicate<String> products) throws IOException {
     for (var folder : list(root.resolve(SUMMARIES))) {
       if (products.test(String.valueOf(folder.getFileName()))) {
@@ -269,7 +268,6 @@ public final class DataFolder {
         .toList();
   }
 
-  /** Removes a day's DuckDB file and its write-ahead log. */
   void removeOpenDay(LocalDate day) throws IOException {
     // Remove the write-ahead log first: DuckDB would replay a leftover log into a new, empty file.
     Files.deleteIfExists(Path.of(openDay(day) + ".wal"));
@@ -303,7 +301,6 @@ public final class DataFolder {
     return days;
   }
 
-  /** Returns the days for which at least one product has a Parquet file. */
   NavigableSet<LocalDate> packedDays() throws IOException {
     var days = new TreeSet<LocalDate>();
     for (var product : products()) {
@@ -317,7 +314,6 @@ public final class DataFolder {
     return days(root, OPEN_DAY);
   }
 
-  /** Returns the days for which a damaged file was set aside under another name. */
   List<LocalDate> damagedDays() throws IOException {
     return days(root, DAMAGED_DAY);
   }

@@ -15,7 +15,6 @@ import java.util.TreeSet;
 final class DeletedFieldsFile {
   private DeletedFieldsFile() {}
 
-  /** Reads the deleted fields, by product id. */
   static Map<String, DeletedFields> read(DataFolder data) throws IOException {
     var names = new TreeMap<String, List<String>>();
     for (var line : lines(data)) {

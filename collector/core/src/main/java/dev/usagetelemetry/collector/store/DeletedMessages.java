@@ -109,7 +109,6 @@ final class DeletedMessages {
                 .toList());
   }
 
-  /** Appends the lines that {@code deleted-messages.txt} does not have yet. */
   static void addLines(DataFolder data, List<String> added) throws IOException {
     var lines = new LinkedHashSet<>(List.of(HEADER));
     lines.addAll(DataFolder.lines(data.deletedMessages()));

@@ -58,7 +58,6 @@ final class NativeLibrary {
     }
   }
 
-  /** Returns the operating system's name as it appears in the file name of DuckDB's library. */
   private static String system() {
     var name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     return name.startsWith("windows") ? "windows" : name.startsWith("mac") ? "macos" : name;

@@ -99,9 +99,6 @@ final class ParquetWriter {
     return unknown;
   }
 
-  /**
-   * Returns the ids of the products that have messages in a range of rows of a day's DuckDB file.
-   */
   static List<String> products(Connection connection, Rows.Range range) throws SQLException {
     var ids = new ArrayList<String>();
     try (var statement = connection.createStatement();

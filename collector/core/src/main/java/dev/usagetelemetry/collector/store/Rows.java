@@ -16,7 +16,6 @@ public final class Rows {
 
   /** The rows of a table whose {@code rowid} is at least {@code from}, and less than {@code to}. */
   record Range(long from, long to) {
-    /** Returns the range of all rows that the table has now. */
     static Range of(Connection connection, String table) throws SQLException {
       return new Range(
           0, number(Rows.of(connection, "SELECT max(rowid) + 1 FROM " + table).get(0).get(0)));

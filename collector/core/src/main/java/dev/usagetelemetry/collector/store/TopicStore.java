@@ -48,8 +48,8 @@ public interface TopicStore extends AutoCloseable {
   }
 
   /**
-   * Advances the store's offsets to {@code position}, because it will never get the messages before
-   * it.
+   * Advances the store's Kafka offsets to {@code position}, because it will never get the messages
+   * before it. The default does nothing.
    */
   default void skipTo(TopicPosition position) throws NotStored {}
 

@@ -54,7 +54,10 @@ public final class Breakdown {
     return blurred == null && shown.values().stream().allMatch(Rounded::isExact);
   }
 
-  /** Returns the number of nodes in a group, or null if the group is too small to be published. */
+  /**
+   * Returns the published, possibly approximate, number of nodes in a group, or null if the group
+   * is too small to have one.
+   */
   public @Nullable Figure count(String label) {
     var count = shown.get(label);
     return count == null ? null : new Figure(count.shown());
@@ -86,8 +89,8 @@ public final class Breakdown {
   }
 
   /**
-   * Breaks down the nodes of another day by the same property. If one group's number must be
-   * approximate, it prefers the group that is approximate here.
+   * Returns the publishable groups for another day's {@code nodes}. If one group's number must be
+   * approximate, it prefers the group that is approximate in this breakdown.
    */
   public Breakdown next(Map<String, Headcount> nodes) {
     return Grouping.of(rounder.minGroup(), Integer.MAX_VALUE, nodes).breakdown(rounder, blurred);
@@ -104,8 +107,8 @@ public final class Breakdown {
   }
 
   /**
-   * Returns, for each group that has a number, the nodes inside and outside the group, as one day
-   * of a {@link Trend}.
+   * Returns, by label, the nodes inside and outside each group that has a published number, as
+   * input for a line over time.
    */
   public Map<String, Trend.Day> points() {
     var members = new HashMap<>(Map.of(Grouping.OTHER, groups.other));
@@ -115,8 +118,8 @@ public final class Breakdown {
         (label, count) -> {
           var others = new HashMap<>(members);
           var own = requireNonNullElse(others.remove(label), Headcount.NONE);
-          // A trend's rounding hides a few nodes, but not the many nodes of a few large
-          // installations. In that case the trend starts from the chart's published number.
+          // The rounding of a line over time cannot hide the many nodes of a few large
+          // installations. In that case the line uses the bar chart's published number.
           if (shown.size() > 1 && groups.other.count() >= rounder.minGroup()) {
             own = new Headcount(count.shown(), own.installations(), own.shares());
           }

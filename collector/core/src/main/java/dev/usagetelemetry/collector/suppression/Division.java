@@ -126,7 +126,10 @@ public record Division(String id, String title, String about, List<Group> groups
     return sql + " ELSE 0 END::BIGINT";
   }
 
-  /** Converts a {@link #groupNumber} into an index of the list of groups. */
+  /**
+   * Converts a group's number in SQL (from 1, with 0 for the group without a condition) into its
+   * index in the list of groups.
+   */
   public int placeOf(int groupNumber) {
     return groupNumber > 0
         ? groupNumber - 1

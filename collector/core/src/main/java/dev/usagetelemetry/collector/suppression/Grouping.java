@@ -25,7 +25,7 @@ public final class Grouping {
   /** The groups that are large enough to be named, the largest first. */
   final List<Cell> large;
 
-  /** The nodes of all groups that are not named. */
+  /** The nodes of all groups that are merged into "other". */
   final Headcount other;
 
   private Grouping(List<Cell> large, Headcount other) {

@@ -56,7 +56,6 @@ final class Overlaps {
     }
   }
 
-  /** Reads the nodes once, and counts them for all pairs of the given divisions. */
   static Overlaps of(Relation nodes, List<Division> divisions) throws SQLException {
     var overlaps = new Overlaps(nodes, divisions);
     try (var statement = nodes.connection().createStatement();
@@ -136,7 +135,6 @@ final class Overlaps {
         : nodes[first][second][place(first, group) * width(second) + place(second, other)];
   }
 
-  /** Returns the number of nodes in one group of one chart. */
   long nodes(int division, int group) {
     return both(division, group, division, group);
   }
@@ -145,7 +143,6 @@ final class Overlaps {
     return divisions.isEmpty() ? 0 : LongStream.of(nodes[0][0]).sum();
   }
 
-  /** Returns the number of installations that have a node in one group of one chart. */
   long installations(int division, int group) {
     return Math.round(installations[division][place(division, group)]);
   }
@@ -154,7 +151,6 @@ final class Overlaps {
     return Math.round(allInstallations);
   }
 
-  /** Counts the nodes that meet an SQL condition, with another query. */
   Headcount where(String condition) throws SQLException {
     return Headcount.of(all.where(condition));
   }

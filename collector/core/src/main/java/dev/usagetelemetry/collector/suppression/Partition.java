@@ -8,18 +8,17 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The rounded counts of the answers yes, unknown and no to one question, with percentages that add
- * up to 100. Each node or installation is in exactly one of these groups, and a hidden group gets
- * the remaining points. The percentages are computed from the published counts, so they reveal
- * nothing more.
+ * The rounded numbers of nodes or installations that have a property (yes), are unknown, or lack it
+ * (no), with percentages that add up to 100. A hidden group gets the remaining points. The
+ * percentages are computed from the published counts, so they reveal nothing more.
  */
 public final class Partition {
 
   /**
-   * The members that give one answer.
+   * The nodes or installations with one result, such as "has the property".
    *
    * @param bars the published bars of a chart that lie wholly inside the group. If they make up the
-   *     whole group, a reader can add them up, so the group needs no rounding
+   * whole group, a reader can add them up, so the group needs no rounding
    */
   public record Group(Headcount members, List<Figure> bars) {
 
@@ -112,8 +111,8 @@ public final class Partition {
   }
 
   /**
-   * Returns the counts of yes, unknown and no as a survey, which decides whether a zero may be
-   * published.
+   * Returns the counts of those that have, may have or lack the property as a {@link Survey}, which
+   * decides whether a zero may be published.
    */
   public Survey survey(Completeness completeness) {
     return new Survey(group(Ternary.YES), group(Ternary.UNKNOWN), group(Ternary.NO), completeness);
@@ -129,8 +128,8 @@ public final class Partition {
   }
 
   /**
-   * Divides the members that answer yes into parts, such as severities. The parts' percentages,
-   * including hidden ones, add up to that of all yeses.
+   * Returns the share of each part, such as a severity, of the nodes or installations that have the
+   * property. The parts' percentages, including hidden ones, add up to that of all who have it.
    *
    * @param completeness whether each member is known to be in the right part
    */
@@ -144,8 +143,8 @@ public final class Partition {
   }
 
   /**
-   * Returns the share of a non-empty subset of the members that answer yes. The percentage is
-   * scaled so that it cannot exceed that of all yeses.
+   * Returns the share of a non-empty subset of the nodes or installations that have the property.
+   * Its percentage never exceeds that of all who have it.
    */
   public Proportion withinYes(Group part) {
     var inside = inside(YES, part);

@@ -60,8 +60,9 @@ public final class RoundedSum implements Records.Aggregate {
   }
 
   /**
-   * Returns the upper bound, or null if it equals the lower bound or is hidden. The difference
-   * between the bounds comes only from installations that round, so there must be enough of them.
+   * Returns the highest sum that the agents' rounded counts allow, or null if it equals the lowest
+   * or is hidden. The difference comes only from installations that round, so there must be enough
+   * of them.
    */
   public @Nullable Figure atMost(Threshold threshold) {
     var lower = atLeast(threshold);

@@ -24,9 +24,9 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns a number that a small group's size stays below. A few installations may have any number
-   * of nodes, so this is the lowest of three fixed limits that fits: {@code minGroup}, the rounding
-   * step, or the total. None of these limits depends on the group's size.
+   * Returns a published upper limit for a hidden group's nodes. A few installations may have any
+   * number of nodes, so it is the lowest of three fixed limits that fits: {@code minGroup}, the
+   * rounding step, or the total. None of these depends on the group's size.
    */
   long limit(Headcount small, Headcount all) {
     return small.count() < minGroup
@@ -53,8 +53,8 @@ record Rounder(int minGroup) {
     } else if (rest.isSmall(minGroup)) {
       var limit = limit(rest, part.plus(rest));
       var least = Math.max(minGroup, whole.least() - limit + 1);
-      // If the limit is wide, the middle of the possible range could be far too high, so the lower
-      // bound is published.
+      // If the hidden rest may have many nodes, the middle of the possible range could be far too
+      // high, so the lower bound is published.
       var shown = limit == minGroup ? Math.max(minGroup, whole.shown() - limit / 2) : least;
       return new Rounded(shown, least, whole.most() - 1);
     }

@@ -5,17 +5,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Counts how many nodes, installations or services answer a question with yes, no or unknown, and
- * records whether all messages could be read.
+ * Counts the nodes, installations or services that have a property (yes), lack it (no) or cannot be
+ * checked (unknown), and records whether all messages could be read.
  *
- * <p>This class alone decides whether an output may say "nobody" (contributing/decisions/0042). The
- * number of yeses is zero only if the survey has members, all have answered, and no message is
- * missing. Otherwise the share is published as unknown instead of zero. Instances are immutable.
+ * <p>This class alone decides whether an output may say "nobody" (contributing/decisions/0042).
+ * That requires at least one member, no unknown member and no missing message. Otherwise a zero is
+ * published as unknown. Instances are immutable.
  */
 public final class Survey {
 
   /**
-   * The members that give one answer.
+   * The share of the nodes, installations or services with one result (yes, no or unknown).
    *
    * @param limit if their count is hidden, a number that the count stays below
    */
@@ -33,7 +33,10 @@ public final class Survey {
     this.completeness = completeness;
   }
 
-  /** Returns a survey whose members all give the same answer, as an input for {@link #sum}. */
+  /**
+   * Returns a survey in which all {@code members} have the same result, as an input for {@link
+   * #sum}.
+   */
   public static Survey unanimous(Ternary answer, Figure members) {
     var count = members.number().longValue();
     return new Survey(
@@ -91,32 +94,32 @@ public final class Survey {
   }
 
   /**
-   * Returns the share of the members that answer yes. A zero is returned only if there are members,
-   * all have answered, and no message is missing. Any other zero becomes unknown.
+   * Returns the share of the nodes, installations or services that have the property. A zero
+   * becomes unknown unless there is at least one, all were checked, and no message is missing.
    */
   public Proportion yes() {
     return subsetOfYes(yes.share);
   }
 
   /**
-   * Turns a zero into unknown for a subset of the yeses, such as one severity, by the same rule as
-   * {@link #yes}.
+   * Returns {@code subset}, a part of those that have the property, but turns a zero into unknown
+   * unless the survey is non-empty, all were checked, and no message is missing.
    */
   Proportion subsetOfYes(Proportion subset) {
     return subset.isNobody() && !isConclusive() ? subset.asUnknown() : subset;
   }
 
   /**
-   * Returns the share of the members without an answer. If messages are missing, a share of zero
-   * becomes unknown.
+   * Returns the share of the nodes, installations or services that could not be checked for the
+   * property. If messages are missing, a zero becomes unknown.
    */
   public Proportion unknown() {
     return unknown.share.isNobody() && !isComplete() ? unknown.share.asUnknown() : unknown.share;
   }
 
   /**
-   * Returns the share of the members that are known to answer no. This is a lower bound, and does
-   * not prove that nobody answers yes.
+   * Returns the share of the nodes, installations or services that are known to lack the property.
+   * It is a lower bound, and does not prove that none has the property.
    */
   public Proportion no() {
     return no.share;
@@ -124,7 +127,7 @@ public final class Survey {
 
   /**
    * Returns whether certainly none of the surveyed nodes, installations or services has the
-   * property: there is at least one, each answers no, and no message is missing.
+   * property: there is at least one, each is known to lack it, and no message is missing.
    */
   public boolean isAllClear() {
     return yes().isNobody();
@@ -134,7 +137,7 @@ public final class Survey {
     return yes.share.total().isZero();
   }
 
-  /** Returns the survey of the opposite question, with yes and no swapped. */
+  /** Returns a copy in which those that have the property and those that lack it are swapped. */
   public Survey negated() {
     return new Survey(no, unknown, yes, completeness);
   }

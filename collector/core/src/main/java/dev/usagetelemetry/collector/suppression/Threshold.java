@@ -98,8 +98,8 @@ public final class Threshold {
   }
 
   /**
-   * Returns a {@link #breakdown} for each day of a chart. Whether numbers must be approximate is
-   * decided once for all days.
+   * Returns each day's publishable groups for a chart over time. Whether numbers must be
+   * approximate is decided once for all days.
    */
   public <K> Map<K, Breakdown> breakdowns(SortedMap<K, Map<String, Headcount>> days) {
     return Grouping.ofDays(rounder, days);
@@ -168,8 +168,8 @@ public final class Threshold {
   }
 
   /**
-   * Returns the step to which {@link #cells} rounds: about the nodes of a smallest publishable
-   * group.
+   * Returns the multiple to which the cells of a cross table are rounded down: about the nodes of a
+   * smallest publishable group.
    */
   public Figure step(Headcount all) {
     return new Figure(rounder.step(all));
@@ -195,11 +195,11 @@ public final class Threshold {
   }
 
   /**
-   * Returns a {@link #proportion} as a survey of the members that report the property, or null if
-   * they are too few.
+   * Returns the publishable shares of those {@code with} and {@code without} a property, among
+   * those that report it, or null if too few report it.
    *
    * @param completeness incomplete if any member that could have reported the property has not done
-   *     so
+   * so
    */
   public @Nullable Survey survey(
       Headcount with, Headcount without, Headcount silent, Completeness completeness) {
@@ -217,8 +217,8 @@ public final class Threshold {
   }
 
   /**
-   * Rounds the groups that answer yes, unknown and no, in that order, for a table that {@link
-   * SubtractionGuard} does not check.
+   * Rounds three groups for publication: those that have a property, the unknown ones, and those
+   * that lack it, in that order. It is for a table that {@link SubtractionGuard} does not check.
    */
   public Partition partition(List<Partition.Group> groups) {
     return Partition.of(rounder, groups);
@@ -244,9 +244,9 @@ public final class Threshold {
   }
 
   /**
-   * Scales a group's number of installations from one amount of observation to another, such as
-   * from one number of node-days to another. A reader may know both amounts and undo the scaling,
-   * so a small group gives null.
+   * Returns a group's number of installations times {@code toExposure / fromExposure}, which are
+   * amounts of observation such as node-days. A reader may know both and undo the scaling, so a
+   * small group gives null.
    */
   public @Nullable Figure extrapolated(Headcount group, double fromExposure, double toExposure) {
     return group.isSmall(minGroup)

@@ -46,7 +46,6 @@ public final class Fleet {
     return running(day).flatMap(node -> node.reports(day.toEpochDay()).stream());
   }
 
-  /** Returns the nodes that exist on a day, whether they report or not. */
   Stream<SyntheticNode> running(LocalDate day) {
     return installations.stream()
         .filter(installation -> installation.exists(day))

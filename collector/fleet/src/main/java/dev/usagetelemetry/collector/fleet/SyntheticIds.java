@@ -36,7 +36,6 @@ final class SyntheticIds {
     return new UUID((high & ~0xF000L) | 0x8000L, (low & ~(0b11L << 62)) | (0b10L << 62));
   }
 
-  /** Returns the state of each node of the installation, by the node's id. */
   Map<String, String> members(IntFunction<String> state) {
     var members = new LinkedHashMap<String, String>();
     for (var member = 0; member < report.node().of().size(); member++) {

@@ -70,7 +70,6 @@ record SyntheticNode(Installation of, int number) {
     return new Report(this, day, start, (day - start) * DAY + at - startSecond(start));
   }
 
-  /** Returns the second of the day at which the node starts, if it starts on that day. */
   private int startSecond(long day) {
     return SeededRandom.below(DAY, seed(), STARTS + day);
   }

@@ -20,7 +20,6 @@ record SyntheticUse(SyntheticNode node, String feature) {
         < 0.1 + 0.7 * SeededRandom.of(feature.hashCode(), 0);
   }
 
-  /** Returns how many times a day the node uses the feature. */
   double rate() {
     var usual = USES_PER_DAY.get(SeededRandom.below(USES_PER_DAY.size(), feature.hashCode(), 1));
     return isUsed() ? usual * (0.5 + SeededRandom.wait(1, node.seed(), feature.hashCode())) : 0;

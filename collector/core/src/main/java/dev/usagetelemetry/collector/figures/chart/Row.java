@@ -52,7 +52,6 @@ public final class Row {
     return new Row(renamed);
   }
 
-  /** Returns a copy of a bar's row in which the percentage, its third cell, is replaced. */
   Row withPercent(Figure percent) {
     var changed = new ArrayList<@Nullable Object>(cells);
     changed.set(2, percent);

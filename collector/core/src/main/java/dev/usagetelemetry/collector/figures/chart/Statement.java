@@ -23,8 +23,8 @@ public record Statement(
   }
 
   /**
-   * Returns the share that this statement describes, which is the survey's yes, no or unknown,
-   * depending on the kind.
+   * Returns the share that the sentence is about: those with the risk, those that could not be
+   * checked for it, or for {@code UP_TO_DATE} those without it.
    */
   public Proportion share() {
     return switch (kind) {

@@ -48,7 +48,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
     this.gaps = gaps.days();
   }
 
-  /** Creates the view of these files in which the days before {@code today} count as finished. */
+  /** Returns the product's messages, in which the days before {@code today} count as finished. */
   public Messages until(LocalDate today) throws SQLException {
     return packed.until(today, this);
   }

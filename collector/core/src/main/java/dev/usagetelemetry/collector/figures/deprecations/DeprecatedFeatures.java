@@ -127,8 +127,8 @@ public final class DeprecatedFeatures {
     var survey = shares.of(at, span);
     var others = threshold.rounded(shares.silent(at, span));
     if (survey == null) {
-      // If only a few installations report the field, the number of the others is hidden too. A
-      // reader could otherwise subtract it from the total.
+      // If only a few installations report the field, the number that do not is hidden too, because
+      // a reader could subtract it from the total.
       return new Week(
           span.from(),
           span.to(),

@@ -256,8 +256,8 @@ public final class ExposureMaker {
   }
 
   /**
-   * Builds the output for one state or severity. An installation that is also in a worse group is
-   * not counted among its short-lived members.
+   * Builds the figures of the installations with one status (such as affected) or severity. Their
+   * short-lived count omits those that are also in a worse group.
    */
   private <K> Group group(
       AffectedStatus state,
@@ -294,8 +294,8 @@ public final class ExposureMaker {
         shown.add(hit);
       }
     }
-    // If this advisory affects exactly the installations of the worst severity, it gets that
-    // group's numbers, so that rounding cannot make the two differ.
+    // If this advisory affects exactly the installations that have the worst severity found, it
+    // reuses their numbers, so that rounding cannot make the two differ.
     var worstGroup = bySeverity.values().stream().filter(each -> !each.isEmpty()).findFirst();
     var share =
         worstGroup.filter(some::equals).isPresent()

@@ -118,8 +118,8 @@ public final class Stacks {
   }
 
   /**
-   * Records a published bar of the chart of versions. A group that consists of whole bars needs no
-   * rounding, because a reader can add them up anyway.
+   * Records the published counts of one bar in the chart of versions. A later count that consists
+   * of whole bars needs no rounding, because a reader can add them up anyway.
    */
   public void addBar(Predicate<Stack> isInBar, Figure nodes, @Nullable Figure installations) {
     bars.put(
@@ -137,7 +137,6 @@ public final class Stacks {
     return all;
   }
 
-  /** Returns the indexes of the stacks that meet a condition. */
   public BitSet where(Predicate<Stack> condition) {
     var some = new BitSet();
     IntStream.range(0, all.size()).filter(at -> condition.test(all.get(at))).forEach(some::set);
@@ -145,8 +144,8 @@ public final class Stacks {
   }
 
   /**
-   * Evaluates a question, such as "is it vulnerable?", for each combination of versions, and counts
-   * the nodes or installations by answer. An installation gets the worst answer of its nodes.
+   * Counts the nodes or installations for which a question about their versions, such as "is it
+   * vulnerable?", is true, false or unknown. An installation gets the worst result of its nodes.
    */
   public Survey survey(CountingUnit among, Function<Stack, Ternary> question) {
     return partition(among, question).survey(completeness);
@@ -156,7 +155,10 @@ public final class Stacks {
     return threshold.partition(worstFirst(among, List.copyOf(byAnswer(question).values())));
   }
 
-  /** Returns the indexes of the stacks that give each answer, the worst answer first. */
+  /**
+   * Groups the indexes of the stacks (combinations of versions) by the result of {@code question},
+   * in the order yes, unknown, no.
+   */
   NavigableMap<Ternary, BitSet> byAnswer(Function<Stack, Ternary> question) {
     var places = new TreeMap<Ternary, BitSet>();
     Stream.of(Ternary.values()).forEach(answer -> places.put(answer, new BitSet()));

@@ -85,8 +85,10 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Returns the statements for the first screen about ended, ending and unknown support. They cover
-   * the product together with its components and libraries.
+   * Returns the sentences for the top of the page about support that has ended, ends within 90
+   * days, or is unknown. They cover the product with its components and libraries.
+   *
+   * @param uncounted the versions of the short-lived installations that are not counted as active
    */
   public List<Statement> statements(Stacks uncounted) {
     var others = uncounted.onlyOutside(stacks, stack -> whole(stack) == Support.ENDED);
@@ -121,8 +123,8 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Returns the nodes with and without support, including components, for the table of all
-   * products. The result is empty if the product's own version gives the same answers.
+   * Counts the nodes whose product or components are out of support, for the table of all products.
+   * It is empty if the components change no node's status.
    */
   public Optional<Survey> nodes() {
     return stacks.all().stream().allMatch(stack -> whole(stack) == own(stack, day))

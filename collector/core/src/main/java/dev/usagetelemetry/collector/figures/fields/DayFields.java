@@ -73,7 +73,10 @@ public final class DayFields {
     this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
   }
 
-  /** Returns the fields that are stored and within the limit, in the order of the schema. */
+  /**
+   * Returns the stored fields that may get a chart, in the order of the schema: its first 300,
+   * those that all products share, and those in {@code --cross}.
+   */
   public List<SchemaField> all() {
     return shown;
   }
@@ -132,10 +135,6 @@ public final class DayFields {
         .toList();
   }
 
-  /**
-   * Returns a plan that divides the nodes into numeric ranges, if the field is a number, a
-   * duration, or a map whose size can be counted.
-   */
   private Optional<Divisions.Plan> size(SchemaField field) {
     var column = DuckDb.quoteIdentifier(field.column());
     if (field.kind() == SchemaField.Kind.SIZE && !isVersion(field)) {
@@ -159,10 +158,6 @@ public final class DayFields {
         || field.column().equals(RELEASE);
   }
 
-  /**
-   * Returns a plan that divides the nodes by the values of a field that is no quantity, such as a
-   * flag or a version.
-   */
   private Optional<Divisions.Plan> byName(SchemaField field) {
     return switch (field.kind()) {
       case ID, VERSION_TALLY, TIME_SPAN -> Optional.empty();

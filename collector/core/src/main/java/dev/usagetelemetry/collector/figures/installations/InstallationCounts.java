@@ -67,7 +67,7 @@ public final class InstallationCounts {
 
   /**
    * Returns whether a span's installations may be published both with and without the short-lived
-   * ones.
+   * ones, because the two numbers together reveal no small group.
    */
   boolean maySetApart(DaySpan span) {
     var all = installations.in(span, Population.EVERYBODY).atLeast();
@@ -76,8 +76,8 @@ public final class InstallationCounts {
   }
 
   /**
-   * Returns the lower bound of one day's installations for the daily line, or 0 if that day must be
-   * a gap.
+   * Returns a lower bound of one day's installations for the daily chart, or 0 (a gap) if excluding
+   * the short-lived ones would reveal a small group.
    */
   long on(DaySpan day, Population inLine) {
     return inLine == Population.EVERYBODY || maySetApart(day)

@@ -108,7 +108,7 @@ public final class InstallationHeadlines {
     var now = onAnyDay(DaySpan.until(data.to(), Messages.ACTIVE_DAYS));
     var before = onAnyDay(DaySpan.until(data.to().minusDays(MONTH), Messages.ACTIVE_DAYS));
     // The size of a chance difference depends on how many installations came or left in this month.
-    // Without ids, all of them may have.
+    // Without ids that survive a restart, all of them may have.
     var inMonth = installations.in(data.last(MONTH), Population.IN_USE).atLeast();
     var others =
         installations.haveLastingIds() ? Math.max(1, 2 * inMonth - now - before) : now + before;

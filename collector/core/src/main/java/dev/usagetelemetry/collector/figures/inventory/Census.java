@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * The active nodes of one product, as the input of the {@link Inventory}. Each of the three lists
  * contains every node once, grouped at least by the property in its name.
  *
- * @param withComponents the answers that also depend on components, which the lists cannot give
+ * @param withComponents the counts for the risks that also depend on components, which the lists
+ * cannot give
  */
 public record Census(
     Product product,
@@ -79,8 +80,8 @@ public record Census(
       long nodes) {}
 
   /**
-   * Evaluates a question for the given groups of nodes. If a group's messages may be outdated, its
-   * "no" becomes unknown.
+   * Counts the given nodes for which {@code question} is true, false or unknown. False becomes
+   * unknown for nodes that may have sent later, unreadable messages.
    */
   Survey survey(List<Alike> some, Function<Alike, Ternary> question) {
     var parts = new ArrayList<Survey>();
@@ -132,8 +133,8 @@ public record Census(
               value.apply(JAVA),
               flag(value.apply(INSECURE)),
               List.of(),
-              // A chart does not say which of its nodes have reported after an unreadable day, so
-              // all may be outdated.
+              // A chart does not say which nodes have reported since an unreadable day, so any
+              // node's data may be outdated.
               reporters.lastGap().isPresent(),
               nodes == null,
               requireNonNullElse(nodes, reporters.threshold().limit())));

@@ -40,7 +40,6 @@ public final class InventoryMaker {
           .thenComparing(item -> Objects.toString(item.inside(), ""))
           .thenComparing(item -> Objects.toString(item.java(), ""), NEWEST_FIRST);
 
-  /** The key by which nodes are grouped into one {@link Item}. */
   private record Place(String product, @Nullable String inside, String version, String java) {}
 
   private final Products products;

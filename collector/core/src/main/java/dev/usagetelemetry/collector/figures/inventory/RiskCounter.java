@@ -10,8 +10,8 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * Counts a product's nodes by their answer (yes, no or unknown) to a question about a risk, such as
- * whether they are insecure.
+ * Counts a product's nodes that have a risk (such as being insecure), lack it, or cannot be
+ * checked.
  */
 public final class RiskCounter {
 
@@ -21,7 +21,10 @@ public final class RiskCounter {
     this.policy = policy;
   }
 
-  /** Evaluates a question for all nodes of a product. Support is judged as of {@code day}. */
+  /**
+   * Counts a product's nodes that have a risk, lack it, or cannot be checked for it. Support is
+   * judged as of {@code day}.
+   */
   Survey to(Question question, Census census, LocalDate day) {
     var known = census.withComponents().get(question);
     if (known != null) {

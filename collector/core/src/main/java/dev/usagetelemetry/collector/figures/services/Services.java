@@ -36,9 +36,9 @@ public record Services(
     List<Service> list,
     Figure unlisted) {
   /**
-   * The numbers of services that have a risk, do not have it, or cannot be checked. {@code yes} is
-   * null instead of zero if some services are unknown. If messages of the week are missing, {@code
-   * unknown} is null instead of zero too.
+   * The numbers of services that have a risk ({@code yes}), lack it, or cannot be checked. A zero
+   * {@code yes} becomes null if a service is unchecked, and a zero {@code yes} or {@code unknown}
+   * if messages of the week are missing.
    */
   public record RiskCounts(
       @Nullable Figure yes, Figure no, @Nullable Figure unknown, @JsonIgnore Survey survey) {

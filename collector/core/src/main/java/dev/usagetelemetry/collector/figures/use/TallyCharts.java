@@ -82,7 +82,7 @@ public final class TallyCharts {
     return tallies;
   }
 
-  /** Returns the stored column names of the tokens that have a row in a chart. */
+  /** Returns the column names of the counters that have a row in one of these charts. */
   public List<String> shown() {
     return summed;
   }

@@ -95,8 +95,8 @@ public final class UseCharts {
   }
 
   /**
-   * Returns the rows that the given tokens have in the chart of all features, or nothing if there
-   * is no such chart.
+   * Returns the rows that the given counters of one field have in the chart of all features, or
+   * nothing if there is no such chart.
    */
   Optional<TallyCharts.Shares> ofTokens(List<SchemaField> tokens) {
     var rows = new ArrayList<Chart.Share>();

@@ -175,8 +175,8 @@ public final class VersionCounts {
   }
 
   /**
-   * Returns the releases from the list of versions together with those that the charts show, the
-   * newest first.
+   * Returns the releases in the files of {@code --versions}, plus the versions that the charts
+   * show, the newest first.
    */
   List<Release> releases() {
     return Stream.concat(listed().stream().map(Release::version), inOrder().stream())
@@ -205,12 +205,17 @@ public final class VersionCounts {
     return now;
   }
 
-  /** Returns the label of the bar in {@link #now} that includes a message's version. */
+  /**
+   * Returns the label of the bar that includes a message's version in the chart of active nodes:
+   * the version's shown name, or "other".
+   */
   public String barOf(@Nullable String version) {
     return now.labels().contains(nameOf(version)) ? nameOf(version) : Grouping.OTHER;
   }
 
-  /** Returns all days from the first to the last, including days on which no node reported. */
+  /**
+   * Returns each date that the charts over time cover, including days on which no node reported.
+   */
   public List<LocalDate> days() {
     return shown.dates();
   }

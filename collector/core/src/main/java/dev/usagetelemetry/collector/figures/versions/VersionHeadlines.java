@@ -118,7 +118,6 @@ public final class VersionHeadlines {
         : List.of();
   }
 
-  /** Removes previews such as release candidates, and releases whose date is in the future. */
   private List<Release> released(List<Release> all) {
     return all.stream()
         .filter(each -> !VersionOrder.isPreview(each.version()))
