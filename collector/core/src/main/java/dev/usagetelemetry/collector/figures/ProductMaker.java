@@ -37,6 +37,7 @@ import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
+import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Survey;
@@ -62,6 +63,8 @@ final class ProductMaker {
    * @param row its row in the overview of the fleet, only with {@code --min-group 1}
    */
   record Made(ProductFigures figures, Optional<Census> census, Optional<Row> row) {}
+
+  private record TestsAndOthers(Headcount tests, Headcount others) {}
 
   private final Reporters reporters;
   private final Product product;
@@ -167,13 +170,13 @@ final class ProductMaker {
   }
 
   private @Nullable Figure tests() throws SQLException {
-    var nodes = active.nodes();
-    var tests = reporters.withShortLived() ? "false" : "_short_lived";
-    var share =
-        threshold.proportion(
-            Headcount.of(nodes.where(tests)),
-            Headcount.of(nodes.where("NOT " + tests)),
-            Headcount.NONE);
+    var isTest = reporters.withShortLived() ? "false" : "_short_lived";
+    var nodes =
+        Records.one(
+            TestsAndOthers.class,
+            active.nodes(),
+            Headcount.sql(isTest + "::INTEGER") + ", " + Headcount.sql("(NOT " + isTest + ")::INTEGER"));
+    var share = threshold.proportion(nodes.tests(), nodes.others(), Headcount.NONE);
     return share == null || share.count() == null ? threshold.countOrZero(0) : share.count();
   }
 

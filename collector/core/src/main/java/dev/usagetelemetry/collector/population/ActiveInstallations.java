@@ -110,13 +110,27 @@ public final class ActiveInstallations {
 
   private final DaySpan week;
   private final Relation members;
-  private final Relation listed;
+  private final Relation nodes;
+  private final Relation uncounted;
   private final Sizes sizes;
 
   public ActiveInstallations(Messages messages) throws SQLException {
     this.week = messages.lastDays(Messages.ACTIVE_DAYS);
     this.members = members(messages, messages.during(week));
-    this.listed = withMessages(messages);
+    var last = messages.span().to();
+    var latest = withMessages(messages, week.contains(last) ? new DaySpan(last, week.to()) : week);
+    var all = latest;
+    var earlier = latest.where("false");
+    if (!members.where("_day < DATE '%s'".formatted(last)).isEmpty()) {
+      // Few nodes last reported before the last day. Copying their rows once saves each later
+      // query from opening six files.
+      earlier = withMessages(messages, new DaySpan(week.from(), last.minusDays(1))).materialized();
+      all = members.derive("FROM %s UNION ALL BY NAME FROM %s".formatted(latest, earlier));
+    }
+    this.nodes = all.where("_counted");
+    // The last finished day counts in full, so its large file rarely has to be read for the rest.
+    var allAreEarlier = members.where("NOT _counted AND _day >= DATE '%s'".formatted(last)).isEmpty();
+    this.uncounted = (allAreEarlier ? earlier : all).where("NOT _counted");
     var size = "count(*) FILTER (%1$s), sum(_share) FILTER (%1$s), sum(_max_share) FILTER (%1$s), ";
     this.sizes =
         Records.one(
@@ -185,25 +199,10 @@ public final class ActiveInstallations {
     };
   }
 
-  /**
-   * Joins the selected nodes with their messages. Few nodes last reported before the last day, so
-   * their rows are copied once, which saves each later query from opening six files.
-   */
-  private Relation withMessages(Messages messages) throws SQLException {
-    var last = messages.span().to();
-    var join = "FROM %s JOIN " + members + " ON day = _day AND _node = " + Messages.NODE;
-    var latest =
-        members.derive(
-            join.formatted(
-                messages.stored(week.contains(last) ? new DaySpan(last, week.to()) : week)));
-    if (members.where("_day < DATE '%s'".formatted(last)).isEmpty()) {
-      return latest;
-    }
-    var earlier =
-        members.derive(
-            join.formatted(messages.stored(new DaySpan(week.from(), last.minusDays(1)))));
+  private Relation withMessages(Messages messages, DaySpan days) throws SQLException {
     return members.derive(
-        "FROM %s UNION ALL BY NAME FROM %s".formatted(latest, earlier.materialized()));
+        "FROM %s JOIN %s ON day = _day AND _node = %s"
+            .formatted(messages.stored(days), members, Messages.NODE));
   }
 
   /** Returns the stored days that belong to the last 7 days. */
@@ -213,7 +212,7 @@ public final class ActiveInstallations {
 
   /** Returns the latest message of each node of the active installations. */
   public Relation nodes() {
-    return listed.where("_counted");
+    return nodes;
   }
 
   /**
@@ -228,7 +227,7 @@ public final class ActiveInstallations {
    * nodes are in no total, and have the same columns as {@link #nodes}.
    */
   public Relation uncounted() {
-    return listed.where("NOT _counted");
+    return uncounted;
   }
 
   /**
