@@ -155,7 +155,7 @@ public final class CapturedObjects {
    * another one has stopped, or if a queued instance takes over from it.
    *
    * @param stopping the object that the stop hook has captured. If it is null or of another class
-   * than the servers, all count as stopped
+   *     than the servers, all count as stopped
    */
   public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
     var slot = runningSlot;

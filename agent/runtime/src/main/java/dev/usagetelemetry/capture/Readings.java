@@ -205,7 +205,8 @@ public final class Readings {
    * expression whose captured object was garbage collected or not kept.
    *
    * @param canRevealText whether the value is sent as a number or a version; this then fails if it
-   * was computed from a text, or came from an environment variable and begins like an IP address
+   *     was computed from a text, or came from an environment variable and begins like an IP
+   *     address
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {

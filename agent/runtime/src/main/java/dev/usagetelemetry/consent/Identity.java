@@ -74,8 +74,8 @@ public record Identity(
    * telemetry announcement, for a server that has started.
    *
    * @param isStandalone whether its own main class has started it. If not, a framework or a
-   * container is described as part of another server; one with application configurations, such as
-   * Spring Boot, always is
+   *     container is described as part of another server; one with application configurations, such
+   *     as Spring Boot, always is
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());

@@ -132,7 +132,7 @@ public sealed interface FieldKind {
    * A field that sends the version with which a text of the server begins.
    *
    * @param packages the package URLs that have this version; empty unless the field is the version
-   * of a {@link Library}
+   *     of a {@link Library}
    */
   record Version(List<String> packages) implements FieldKind {
     @Override

@@ -34,7 +34,7 @@ final class StartMethods {
    * start.
    *
    * @param isAlone whether no known server reports in this JVM; otherwise a missing class proves
-   * nothing, and only a loaded class without the method does
+   *     nothing, and only a loaded class without the method does
    */
   boolean areMissing(boolean isAlone, String mainClass) {
     var hasLoadedCode = server != null && server.hasLoadedCode();

@@ -34,8 +34,8 @@ public final class UnfollowedVersions {
    * detects a start.
    *
    * @param reporting the server that reports, or null. If its rank is {@code PRODUCT}, the result
-   * is empty, since other products are its libraries. If it is a framework or a container, a
-   * product is listed only if the class that should signal its start is loaded
+   *     is empty, since other products are its libraries. If it is a framework or a container, a
+   *     product is listed only if the class that should signal its start is loaded
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();

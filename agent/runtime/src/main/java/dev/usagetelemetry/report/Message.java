@@ -55,7 +55,7 @@ public record Message(Map<String, MessagePart> parts) {
      * Returns the replacement for a value, or null to remove it.
      *
      * @param key the value's key with its section, such as {@code cluster.nodeState}; a list of
-     * members or a tally counts as one value
+     *     members or a tally counts as one value
      */
     @Nullable MessagePart of(String key, MessagePart value);
   }

@@ -10,7 +10,7 @@ public sealed interface Outcome {
    * The endpoint answered with a 2xx status.
    *
    * @param notices the advisories and support dates in the answer; empty if it has none or none
-   * were requested
+   *     were requested
    */
   record Delivered(Optional<Notices> notices) implements Outcome {
 

@@ -22,7 +22,7 @@ final class SourceMethodCheck {
    * would not fire exactly once for each call; otherwise empty.
    *
    * @param alternatives the other hooks of the same capture; one that already covers the suggested
-   * method suppresses the finding
+   *     method suppresses the finding
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {

@@ -25,7 +25,7 @@ final class Overrides {
    * The overrides whose calls have to be counted along with a method's.
    *
    * @param methods the overrides; if {@code doubt} is null, each call counts at exactly one of them
-   * or at the method itself
+   *     or at the method itself
    * @param doubt why some calls would be missed or counted twice, or null
    */
   record Found(List<MethodCode> methods, @Nullable String doubt) {}

@@ -175,7 +175,9 @@ final class ProductMaker {
         Records.one(
             TestsAndOthers.class,
             active.nodes(),
-            Headcount.sql(isTest + "::INTEGER") + ", " + Headcount.sql("(NOT " + isTest + ")::INTEGER"));
+            Headcount.sql(isTest + "::INTEGER")
+                + ", "
+                + Headcount.sql("(NOT " + isTest + ")::INTEGER"));
     var share = threshold.proportion(nodes.tests(), nodes.others(), Headcount.NONE);
     return share == null || share.count() == null ? threshold.countOrZero(0) : share.count();
   }

@@ -129,7 +129,8 @@ public final class ActiveInstallations {
     }
     this.nodes = all.where("_counted");
     // The last finished day counts in full, so its large file rarely has to be read for the rest.
-    var allAreEarlier = members.where("NOT _counted AND _day >= DATE '%s'".formatted(last)).isEmpty();
+    var allAreEarlier =
+        members.where("NOT _counted AND _day >= DATE '%s'".formatted(last)).isEmpty();
     this.uncounted = (allAreEarlier ? earlier : all).where("NOT _counted");
     var size = "count(*) FILTER (%1$s), sum(_share) FILTER (%1$s), sum(_max_share) FILTER (%1$s), ";
     this.sizes =

@@ -134,7 +134,7 @@ final class Cohorts {
    *
    * @param lastDay the last day that is over
    * @param onlyAfterChange how many long-lived installations are expected to have reported in this
-   * week only after all ids changed; see {@link Returners}
+   *     week only after all ids changed; see {@link Returners}
    */
   static List<Quota> quotas(List<Size> sizes, LocalDate lastDay, long onlyAfterChange) {
     var linked = sizes.stream().filter(size -> size.cohort.isLinked).toList();

@@ -348,7 +348,7 @@ public final class Messages {
    * lasting ids ({@link Roster}), and returns its rows.
    *
    * @param days a span within one 90-day period of ids that begins with that period's first stored
-   * day
+   *     day
    */
   public <T> List<T> ofInstallations(Class<T> type, DaySpan days, String query)
       throws SQLException {

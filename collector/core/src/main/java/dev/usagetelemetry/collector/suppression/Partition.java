@@ -18,7 +18,7 @@ public final class Partition {
    * The nodes or installations with one result, such as "has the property".
    *
    * @param bars the published bars of a chart that lie wholly inside the group. If they make up the
-   * whole group, a reader can add them up, so the group needs no rounding
+   *     whole group, a reader can add them up, so the group needs no rounding
    */
   public record Group(Headcount members, List<Figure> bars) {
 

@@ -75,7 +75,7 @@ public final class Sum implements Records.Aggregate {
    * Returns a copy of this sum with the total {@code other}.
    *
    * @param differing the number of installations that cause the difference, which must be large
-   * enough for the new total to be published
+   *     enough for the new total to be published
    */
   Sum withTotal(double other, long differing) {
     return new Sum(isReported, reporters, differing, other, largest);

@@ -199,7 +199,7 @@ public final class Threshold {
    * those that report it, or null if too few report it.
    *
    * @param completeness incomplete if any member that could have reported the property has not done
-   * so
+   *     so
    */
   public @Nullable Survey survey(
       Headcount with, Headcount without, Headcount silent, Completeness completeness) {

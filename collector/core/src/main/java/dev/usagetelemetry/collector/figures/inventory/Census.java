@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * contains every node once, grouped at least by the property in its name.
  *
  * @param withComponents the counts for the risks that also depend on components, which the lists
- * cannot give
+ *     cannot give
  */
 public record Census(
     Product product,
