@@ -10,7 +10,9 @@ import java.util.function.Function;
  */
 public sealed interface FieldType {
 
-  /** The field types that have no list of tokens. */
+  /**
+   * The field types for which a profile lists no tokens (the fixed words that a field may send).
+   */
   enum Plain implements FieldType {
     WHOLE,
     COUNT,

@@ -35,7 +35,7 @@ final class ExprParser {
 
   /**
    * The length limit in characters, which bounds the recursion when a path is evaluated. The
-   * longest built-in expression has 404.
+   * longest built-in expression has about 400.
    */
   private static final int MAX_LENGTH = 2_000;
 

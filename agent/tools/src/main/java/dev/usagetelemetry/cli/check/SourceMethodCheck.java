@@ -19,10 +19,10 @@ final class SourceMethodCheck {
 
   /**
    * Returns an error if a hook cannot be placed in this version of the server, or a note if it
-   * would not fire exactly once for each call; otherwise empty.
+   * would not fire exactly once for each call. Either may suggest another method to hook.
    *
-   * @param alternatives the other hooks of the same capture; one that already covers the suggested
-   *     method suppresses the finding
+   * @param alternatives the other hooks of the same capture; if one of them already hooks that
+   * other method, the result is empty
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class ListMaker {
 
   /**
-   * Limits a list, because each entry can appear in every message and has a row in the documents.
+   * The most classes or methods that {@code subtypes of ...} or {@code methods with ...} may expand
+   * to. Each can appear in every message, and gets a row in the generated documentation.
    */
   static final int MAX_ENTRIES = 1000;
 

@@ -28,10 +28,9 @@ final class GivenPackages {
   private GivenPackages() {}
 
   /**
-   * Returns the packages among {@code all} that count as the product: those that its schema names
-   * (or else a guess by name), and entries without a package name.
-   *
-   * @param name the product's display name
+   * Returns the packages among {@code all} that count as the product: those that its schema names,
+   * those named like the product itself, and entries without a package name. If the schema names
+   * none, they are guessed from the product's id and name.
    */
   static Set<OsvPackage> of(
       String id, String name, Set<OsvPackage> all, Packages packages, Consumer<String> warnings)

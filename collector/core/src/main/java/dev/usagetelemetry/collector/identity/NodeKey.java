@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Computes the key of the node that sent a message. The store keeps one message for each key and
- * day.
+ * Computes the key of the node that sent a message. The store merges a day's messages that have the
+ * same key and service label.
  *
  * <p>Equal content does not mean the same node, because identical servers in strict privacy mode
  * send identical messages. So a message without an id counts as a node of its own, unless something

@@ -217,8 +217,9 @@ public final class ExposureMaker {
   }
 
   /**
-   * Returns the short-lived installations that are not counted as active, and ran a vulnerable
-   * combination of versions that no active installation runs.
+   * Counts the short-lived installations outside the total that ran a vulnerable combination of
+   * versions which no active installation runs. The result describes the day that had the most, and
+   * is empty if there were none.
    */
   public Optional<Uncounted> onlyOutside(Stacks active) {
     return stacks.onlyOutside(active, stack -> isAffected(stack) == Ternary.YES);
