@@ -91,7 +91,7 @@ final class GroupChecks {
   }
 
   /** Returns whether some nodes may be in none of the bars of an approximate chart. */
-  private boolean hidesARest(JsonNode chart) {
+  boolean hidesARest(JsonNode chart) {
     var rest = Oracle.group(text(chart, "id"), "other", Oracle.labels(chart));
     return isApproximate(chart)
         && !Oracle.labels(chart).contains("other")

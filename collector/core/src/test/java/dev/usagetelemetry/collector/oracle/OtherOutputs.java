@@ -255,11 +255,8 @@ final class OtherOutputs {
             .at("/products/0/charts")
             .valueStream()
             .filter(chart -> text(chart, "kind").equals("BARS"))
-            // A hidden group has no percentage, and a range has two.
-            .filter(
-                chart ->
-                    chart.path("rows").valueStream().allMatch(row -> row.get(1).isNumber())
-                        && !chart.path("columns").toString().contains("percent at most"))
+            // A range has two percentages.
+            .filter(chart -> !chart.path("columns").toString().contains("percent at most"))
             // A node may have several components, or none.
             .filter(chart -> !text(chart, "id").equals(Component.FIELD))
             .map(chart -> "data-table=\"" + text(chart, "id") + '"');
@@ -270,7 +267,10 @@ final class OtherOutputs {
     Stream.concat(tables, inventory)
         .mapToInt(page::indexOf)
         .filter(at -> at >= 0)
-        .forEach(at -> addsUp(page.substring(at, page.indexOf("</table>", at))));
+        .mapToObj(at -> page.substring(at, page.indexOf("</table>", at)))
+        // A hidden group has no percentage.
+        .filter(table -> !table.contains("<td>other</td><td></td>"))
+        .forEach(this::addsUp);
     var text =
         page.substring(page.indexOf("<body>"), page.indexOf("<script"))
             .replaceAll("<[^>]*>|\\d+ (days?|weeks|with no use)", " ");

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.oracle.Active.Unit;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -170,7 +171,10 @@ final class PictureChecks {
     if (!text(chart, "kind").equals("BARS") || field.equals(Component.FIELD)) {
       return;
     }
-    var labels = Oracle.labels(chart);
+    var labels = new ArrayList<>(Oracle.labels(chart));
+    if (new GroupChecks(oracle).hidesARest(chart)) {
+      labels.add("other");
+    }
     verdict.require(
         labels.stream().noneMatch(label -> label.matches("any|0( days)? or more")),
         "a bar says nothing",
