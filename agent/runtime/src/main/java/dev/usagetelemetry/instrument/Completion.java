@@ -35,9 +35,9 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
    * {@code CompletableFuture}.
    *
    * @param captured the object that the hook captured; if that is the future itself, the future's
-   * value is captured instead
+   *     value is captured instead
    * @param last the callback that the previous call returned, or null. If it still waits for the
-   * same future and object, no second callback is added
+   *     same future and object, no second callback is added
    * @return the new callback, or {@code last} if none was added
    */
   static @Nullable Completion fireWhenComplete(

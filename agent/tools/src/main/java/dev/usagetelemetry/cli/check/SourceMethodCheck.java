@@ -22,7 +22,7 @@ final class SourceMethodCheck {
    * would not fire exactly once for each call. Either may suggest another method to hook.
    *
    * @param alternatives the other hooks of the same capture; if one of them already hooks that
-   * other method, the result is empty
+   *     other method, the result is empty
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {
