@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.HashMap;
@@ -97,12 +98,22 @@ public final class Breakdown {
   }
 
   /**
-   * Returns a copy with each group's count rounded to a multiple of {@code step}, but not below the
-   * minimum group size. The total is unchanged.
+   * Returns a copy whose counts are rounded to multiples of {@code step}, except for the largest
+   * group, which takes the remainder. It rounds the running sums of the counts. If each count were
+   * rounded by itself, a reader could narrow the counts down again with their known total.
    */
   Breakdown roundedTo(long step) {
     var rounded = new LinkedHashMap<>(shown);
-    rounded.replaceAll((label, count) -> count.toMultipleOf(step, rounder.minGroup()));
+    var labels = labels();
+    var sum = 0L;
+    var before = Rounded.exact(0);
+    for (var at = labels.size() - 1; at >= 0; at--) {
+      var count = requireNonNull(shown.get(labels.get(at)));
+      sum += count.shown();
+      var after = at == 0 ? Rounded.exact(sum) : Rounded.toMultipleOf(sum, step);
+      rounded.put(labels.get(at), count.shownAs(after.minus(before), rounder.minGroup()));
+      before = after;
+    }
     return new Breakdown(rounder, groups, rounded, blurred, total);
   }
 

@@ -13,6 +13,11 @@ record Rounded(long shown, long least, long most) {
     return new Rounded(count, count, count);
   }
 
+  static Rounded toMultipleOf(long count, long step) {
+    var multiple = Math.round((double) count / step) * step;
+    return new Rounded(multiple, multiple - step / 2, multiple + (step - 1) / 2);
+  }
+
   boolean isExact() {
     return least == most;
   }
@@ -21,13 +26,19 @@ record Rounded(long shown, long least, long most) {
     return new Rounded(shown + count, least + count, most + count);
   }
 
-  /** Rounds this count further, to a multiple of {@code step}, but not below {@code min}. */
-  Rounded toMultipleOf(long step, long min) {
-    var multiple = Math.round((double) shown / step) * step;
+  Rounded minus(Rounded other) {
+    return new Rounded(shown - other.shown, least - other.most, most - other.least);
+  }
+
+  /**
+   * Replaces the published number by {@code rounded}, but not below {@code min}. The bounds allow
+   * for the errors of both this count and the replacement.
+   */
+  Rounded shownAs(Rounded rounded, long min) {
     return new Rounded(
-        Math.max(min, multiple),
-        Math.max(min, multiple - step / 2 - (shown - least)),
-        multiple + (step - 1) / 2 + (most - shown));
+        Math.max(min, rounded.shown),
+        Math.max(min, rounded.least - (shown - least)),
+        rounded.most + (most - shown));
   }
 
   /**

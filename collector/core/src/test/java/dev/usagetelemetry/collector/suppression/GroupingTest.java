@@ -80,6 +80,39 @@ class GroupingTest {
   }
 
   @Test
+  void the_total_does_not_help_a_reader_to_undo_the_rounding_of_a_chart() {
+    for (var total = 300; total < 320; total++) {
+      var countsByChart = new HashMap<String, Integer>();
+      for (var yes = 30; yes < 130; yes++) {
+        var chart = breakdown(MIN_GROUP, cell("yes", yes), cell("no", total - yes)).roundedTo(20);
+        countsByChart.merge(chart.count("yes") + " " + chart.count("no"), 1, Integer::sum);
+      }
+      assertThat(countsByChart.values()).as("of %d", total).containsOnly(20);
+    }
+  }
+
+  @Test
+  void the_bars_of_a_rounded_chart_stay_near_the_truth_and_add_up_to_the_total() {
+    var random = new Random(3);
+    for (var trial = 0; trial < 1_000; trial++) {
+      var cells =
+          IntStream.range(0, 2 + random.nextInt(6))
+              .mapToObj(at -> cell("v" + at, 30 + random.nextInt(60)))
+              .toArray(Cell[]::new);
+
+      var chart = breakdown(MIN_GROUP, cells).roundedTo(20);
+
+      var sum = 0L;
+      for (var cell : cells) {
+        var shown = chart.count(cell.label()).number().longValue();
+        assertThat(shown).isBetween(cell.nodes() - 19, cell.nodes() + 19);
+        sum += shown;
+      }
+      assertThat(sum).isEqualTo(Stream.of(cells).mapToLong(Cell::nodes).sum());
+    }
+  }
+
+  @Test
   void a_chart_over_time_does_not_name_the_day_on_which_a_few_were_there() {
     var days = new TreeMap<Integer, Map<String, Headcount>>();
     days.put(1, Map.of("a", Headcount.of(100), "b", Headcount.of(103)));
