@@ -15,9 +15,11 @@ FROM trends WHERE chart = 'installations.weeks' ORDER BY ALL
 
 -- versions: Which versions do the nodes run?
 SELECT product, value AS version, nodes,
-  CASE WHEN bool_and(nodes IS NOT NULL) OVER (PARTITION BY product)
-    THEN round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1) END AS percent, installations
-FROM groups WHERE field = 'version' ORDER BY product, nodes DESC
+  CASE WHEN _version_percents.product IS NULL
+    THEN round(100 * nodes / sum(nodes) OVER (PARTITION BY product), 1)
+    ELSE _version_percents.percent END AS percent, installations
+FROM groups LEFT JOIN _version_percents USING (product, value)
+WHERE field = 'version' ORDER BY product, nodes DESC
 
 -- deprecations: Can we remove it? Who has used each deprecated feature in the last week?
 SELECT * EXCLUDE (since, until) FROM deprecations

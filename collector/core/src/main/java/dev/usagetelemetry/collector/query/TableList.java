@@ -14,7 +14,9 @@ public final class TableList {
   /** Describes the tables that all products share. */
   public static String text() {
     var text = new StringBuilder();
-    Exports.TABLES.forEach(table -> describe(table, text));
+    Exports.TABLES.stream()
+        .filter(table -> !table.isInternal())
+        .forEach(table -> describe(table, text));
     text.append("With --min-group 1:\n\n");
     describe(NodeTables.NODES, text);
     return text.append("For the table of a product, add --product NAME\n").toString();

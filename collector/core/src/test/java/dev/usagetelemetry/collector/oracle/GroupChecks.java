@@ -15,6 +15,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Judges the nodes by their version and their other fields. */
 final class GroupChecks {
@@ -119,10 +120,11 @@ final class GroupChecks {
         hidesARest(chart)
             ? Math.max(active.bar(Unit.NODES, hidden).most(), halfAGroup(world.lately(7), both))
             : 0;
-    return blur
-        + (row.get(1).asLong() % world.minGroup() == 0
-            ? halfAGroup(world.lately(7), each -> true)
-            : 0);
+    var rows = chart.path("rows");
+    var unrounded =
+        rows.valueStream().filter(bar -> bar.get(1).asLong() % world.minGroup() != 0).count();
+    var rounding = rows.size() > 1 && unrounded <= 1 ? Math.min(2, rows.size() - 1) : 0;
+    return blur + rounding * halfAGroup(world.lately(7), each -> true);
   }
 
   /** Returns the nodes of half a smallest group of installations of the usual size, rounded up. */
@@ -197,6 +199,13 @@ final class GroupChecks {
               row.get(at),
               oracle.point("versions", day, version).asDouble(0),
               world.on(day).size());
+          var versions = oracle.chart("versions");
+          verdict.share(
+              "the true spread of " + version,
+              row.get(at),
+              MissingNode.getInstance(),
+              Range.exactly(count(world.on(day), line("version", versions, day, version))),
+              Range.exactly(world.on(day).size()));
         }
       }
     }

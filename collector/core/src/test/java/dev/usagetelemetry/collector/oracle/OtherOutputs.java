@@ -67,6 +67,8 @@ final class OtherOutputs {
       Map.of(
           "groups.nodes",
           List.of("rows"),
+          "_version_percents.percent",
+          List.of("rows"),
           "crosses.nodes",
           List.of("rows"),
           "trends.number",

@@ -50,6 +50,9 @@ class PicturesTest {
     assertThat(Oracle.labels(chart(shown, "environment.javaVersion"))).containsExactly("17");
     assertThat(Oracle.labels(chart(shown, "queues.count"))).containsExactly("2 to 4");
     assertThat(shown.page()).as("the page names the rest").contains("[\"other\",null,null");
+    assertThat(shown.versions().lines().skip(1))
+        .as("the query has the page's percentage, and no row without a number")
+        .containsExactly("\"world\",\"4.0.0\",295,96.7,295");
   }
 
   @Test
@@ -76,6 +79,17 @@ class PicturesTest {
     var shown = publish(world.after(8, true, PUBLIC));
 
     assertThat(line(shown, "versions", "4.1.0").subList(2, 8)).doesNotContain(0L).isSorted();
+  }
+
+  @Test
+  void the_spread_of_a_release_has_a_gap_rather_than_a_percentage_that_is_far_off()
+      throws Exception {
+    var small = new PictureWorld().with(39, STAYS_UP, "4.1.0").with(1, STAYS_UP, VULNERABLE);
+    var large = new PictureWorld().with(399, STAYS_UP, "4.1.0").with(1, STAYS_UP, VULNERABLE);
+
+    assertThat(line(publish(small.after(2, true, PUBLIC)), "versions.spread", "4.1.0")).isEmpty();
+    assertThat(line(publish(large.after(2, true, PUBLIC)), "versions.spread", "4.1.0"))
+        .containsExactly(97L, 97L, 97L);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Publication;
 import dev.usagetelemetry.collector.query.Query;
+import dev.usagetelemetry.collector.query.ReadyQuery;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
@@ -33,9 +34,15 @@ import tools.jackson.databind.json.JsonMapper;
  * What the collector makes of a world. The truth is counted without any of its code.
  *
  * @param rows of the tables of {@code query}, each with the name of its table in {@code table}
+ * @param versions the result of the built-in query {@code versions}, as CSV
  */
 record Published(
-    JsonNode figures, String page, String metrics, List<JsonNode> rows, List<String> alerts) {
+    JsonNode figures,
+    String page,
+    String metrics,
+    List<JsonNode> rows,
+    String versions,
+    List<String> alerts) {
 
   /** The jar of another release, to run in place of this build. It takes today from the clock. */
   static final String OTHER_JAR = System.getProperty("oracle.jar", "");
@@ -67,7 +74,7 @@ record Published(
               "--advisories=world=" + osv,
               "--min-group=" + world.minGroup());
       assertThat(process.inheritIO().start().waitFor()).isZero();
-      return read(page, List.of(), List.of());
+      return read(page, List.of(), "", List.of());
     }
     if (!PRODUCTS.containsKey(world.hasIds())) {
       PRODUCTS.put(world.hasIds(), KnownComponents.with(schemas));
@@ -105,23 +112,24 @@ record Published(
                     "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
                         .formatted(table.name()))
             .collect(Collectors.joining(" UNION ALL "));
-    var rows =
-        new Query(stored.scratch(), products, files -> figures, policy.threshold())
-            .answer(sql, Map.of(), world.today())
-            .rows();
+    var query = new Query(stored.scratch(), products, files -> figures, policy.threshold());
+    var rows = query.answer(sql, Map.of(), world.today()).rows();
+    var versions = ReadyQuery.named("versions").orElseThrow().sql();
     return read(
         page,
         rows.stream().map(row -> JsonMapper.shared().readTree((String) row.get(0))).toList(),
+        query.answer(versions, Map.of(), world.today()).csv(),
         Stream.of("dip", "version").flatMap(rule -> Rule.of(rule).met(figures).stream()).toList());
   }
 
-  private static Published read(Path page, List<JsonNode> rows, List<String> alerts)
-      throws IOException {
+  private static Published read(
+      Path page, List<JsonNode> rows, String versions, List<String> alerts) throws IOException {
     return new Published(
         JsonMapper.shared().readTree(page.resolve("figures.json")),
         Files.readString(page.resolve("index.html")),
         Files.readString(page.resolve("figures.txt")),
         rows,
+        versions,
         alerts);
   }
 }

@@ -81,6 +81,11 @@ public record Chart(
   /** A row of a bar chart, with the upper end of its percentage if that percentage is a range. */
   public record Share(Row row, @Nullable Figure percentAtMost) {}
 
+  /** Returns whether the percentage of a bar is only the lower end of a range. */
+  boolean hasRange(Row bar) {
+    return columns.contains(AT_MOST) && bar.figure(columns.indexOf(AT_MOST)) != null;
+  }
+
   public Chart withInstallations(List<@Nullable Figure> numbers) {
     return new Chart(id, title, words, kind, columns, rows, numbers, labels);
   }

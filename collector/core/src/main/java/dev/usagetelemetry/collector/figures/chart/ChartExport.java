@@ -59,9 +59,22 @@ public final class ChartExport {
               new Column("series", "VARCHAR", "the line, such as a version"),
               new Column("number", "DOUBLE", "")));
 
+  /**
+   * The percentages of a product's versions if a small group is hidden. The built-in query {@code
+   * versions} needs them, because the nodes in {@code groups} then add up to less than the total.
+   */
+  private static final Table VERSION_PERCENTS =
+      new Table(
+          "_version_percents",
+          "",
+          List.of(
+              Table.PRODUCT,
+              new Column("value", "VARCHAR", ""),
+              new Column("percent", "DOUBLE", "")));
+
   public static final List<Metric> METRICS =
       List.of(HEADLINE, TREND, GROUP_NODES, GROUP_INSTALLATIONS, HISTORY);
-  public static final List<Table> TABLES = List.of(HEADLINES, GROUPS, TRENDS);
+  public static final List<Table> TABLES = List.of(HEADLINES, GROUPS, TRENDS, VERSION_PERCENTS);
 
   private ChartExport() {}
 
@@ -83,7 +96,11 @@ public final class ChartExport {
 
   public static void add(String product, Chart chart, Export to) {
     if (chart.hasGroups()) {
-      groups(product, chart, to);
+      var numbered = chart.withoutHiddenBar();
+      groups(product, numbered, to);
+      if (chart.id().equals("version") && numbered.rows().size() < chart.rows().size()) {
+        versionPercents(product, numbered, to);
+      }
     } else {
       trend(product, chart, to);
     }
@@ -118,6 +135,14 @@ public final class ChartExport {
               .withText(row.name())
               .with(row.figure(1))
               .with(installations));
+    }
+  }
+
+  private static void versionPercents(String product, Chart chart, Export to) {
+    for (var row : chart.rows()) {
+      to.add(
+          VERSION_PERCENTS,
+          Row.named(product).withText(row.name()).with(chart.hasRange(row) ? null : row.figure(2)));
     }
   }
 

@@ -21,6 +21,11 @@ public record Table(String name, String about, List<Column> columns) {
   public static final Column PERCENT_AT_MOST =
       new Column("percent_at_most", "DOUBLE", "if percent is the lower end of a range");
 
+  /** Returns whether the table serves only the built-in queries, and is not offered to users. */
+  public boolean isInternal() {
+    return name.startsWith("_");
+  }
+
   public String create() {
     var types = columns.stream().map(column -> column.name() + " " + column.type()).toList();
     return "CREATE TABLE %s (%s)".formatted(name, String.join(", ", types));

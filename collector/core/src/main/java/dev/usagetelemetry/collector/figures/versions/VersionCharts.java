@@ -108,7 +108,8 @@ public final class VersionCharts {
         "How fast releases spread",
         Words.sentences(
             "Percent of all nodes, short-lived ones included, that ran a version, by the days since its release",
-            precision()),
+            precision(),
+            precision().isEmpty() ? "" : "A day is a gap if it could be more than 5 points off"),
         Kind.CURVE,
         header,
         rows);
@@ -119,9 +120,9 @@ public final class VersionCharts {
     if (date == null || date.plusDays(passed).isAfter(day)) {
       return null;
     }
-    var nodes = versions.on(date.plusDays(passed));
-    var count = nodes.count(release.version());
-    return count == null ? null : count.percentOf(nodes.total());
+    var share = versions.on(date.plusDays(passed)).share(release.version());
+    // A line cannot draw a range, so a day is a gap if its percentage may be far off.
+    return share.percentAtMost() == null ? share.percent() : null;
   }
 
   public Chart overTime() {
