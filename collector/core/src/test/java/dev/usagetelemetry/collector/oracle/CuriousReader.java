@@ -105,10 +105,11 @@ final class CuriousReader {
             .toList();
     if (!GroupChecks.isApproximate(chart)) {
       return bars;
-    } else if (numbers.stream().allMatch(number -> number % world.minGroup() == 0)) {
-      return List.of();
     }
     blurred(field, Collections.min(numbers), oracle.allNodes - GroupChecks.total(chart));
+    if (GroupChecks.looksRounded(chart, world.minGroup())) {
+      return List.of();
+    }
     // A reader can add the rest to the blurred bar, and gets its exact sum with "other".
     var rest = oracle.allNodes - GroupChecks.total(chart);
     var hidden = Oracle.group(field, "other", Oracle.labels(chart));

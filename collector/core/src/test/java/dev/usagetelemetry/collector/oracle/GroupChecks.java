@@ -104,6 +104,13 @@ final class GroupChecks {
     return text(chart, "words").contains("approximate");
   }
 
+  /** Returns whether all of several bars are round numbers, except one that has the remainder. */
+  static boolean looksRounded(JsonNode chart, int minGroup) {
+    var rows = chart.path("rows");
+    return rows.size() > 1
+        && rows.valueStream().filter(bar -> bar.get(1).asLong() % minGroup != 0).count() <= 1;
+  }
+
   /**
    * Returns the stated error of the nodes in a bar: that of a blurred bar, and that of a rounded
    * one.
@@ -120,10 +127,8 @@ final class GroupChecks {
         hidesARest(chart)
             ? Math.max(active.bar(Unit.NODES, hidden).most(), halfAGroup(world.lately(7), both))
             : 0;
-    var rows = chart.path("rows");
-    var unrounded =
-        rows.valueStream().filter(bar -> bar.get(1).asLong() % world.minGroup() != 0).count();
-    var rounding = rows.size() > 1 && unrounded <= 1 ? Math.min(2, rows.size() - 1) : 0;
+    var rounding =
+        looksRounded(chart, world.minGroup()) ? Math.min(2, chart.path("rows").size() - 1) : 0;
     return blur + rounding * halfAGroup(world.lately(7), each -> true);
   }
 
