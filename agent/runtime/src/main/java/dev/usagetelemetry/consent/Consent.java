@@ -24,17 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The decision whether messages may be sent. Only {@link #decide} can create a {@link Granted}, and
- * code that sends needs one, so code that has not checked consent does not compile. The agent and
- * the commands {@code status}, {@code explain} and {@code ledger send} all go through {@code
- * ConsentState}.
+ * code that sends needs one, so the check cannot be forgotten.
  *
- * <p>For consent, no source of settings overrides another. An opt-out counts from every source and
- * at any time, and stays until the restart. An opt-in counts only from the operator's sources, and
- * only at the start. A source that cannot be read counts as an opt-out until it can be read.
+ * <p>An opt-out counts from every source and at any time, and is assumed if a source is unreadable.
+ * An opt-in counts only from the operator or the organization's policy, and only at the start.
  */
 public sealed interface Consent {
 
-  /** Returns the log line that precedes a message that is not sent in this state. */
+  /** Returns the log line that says why a message is not sent. */
   LogText notSent();
 
   /** Returns why a message is not sent: the words of {@link #notSent} after "not sent, ". */
@@ -53,8 +50,8 @@ public sealed interface Consent {
   String describe();
 
   /**
-   * Returns whether a field belongs to the part of a message that may be sent. If nothing may be
-   * sent, this is true for every field, so that the logged message stays whole.
+   * Returns whether the policy and the opt-in allow a field. If nothing may be sent, this is true
+   * for every field, so that the logged message stays whole.
    *
    * @param field the field with its section, such as {@code cluster.nodeState}
    */
@@ -63,31 +60,29 @@ public sealed interface Consent {
   }
 
   /**
-   * Returns whether a token (a word from the profile's fixed list) may be sent in a field that this
-   * consent {@link #covers}.
+   * Returns true unless the opt-in is limited to an earlier release's fields and does not cover
+   * this token (a word from the profile's fixed list) in this field.
    */
   default boolean coversToken(String field, String token) {
     return true;
   }
 
   /**
-   * If the operator has opted in only to an earlier release's fields, returns the log line that
-   * says how to opt in to the current fields; otherwise empty.
+   * Returns the log line that says how to opt in to the current fields, if messages are sent under
+   * an opt-in to an earlier release's fields.
    */
   default Optional<LogText> renewal() {
     return Optional.empty();
   }
 
   /**
-   * Returns a log line saying that nothing is sent for now, if the reason is that a possible source
-   * of an opt-out, such as a running product's telemetry switch, could not be read; otherwise
-   * empty.
+   * Returns a log line saying that nothing is sent for now, if the reason is that the system
+   * properties or a running product's own settings, which may opt out, could not be read this time.
    */
   default Optional<LogText> heldBack() {
     return Optional.empty();
   }
 
-  /** Returns the sources that count as opt-outs because their value is neither true nor false. */
   default List<String> unclearOptOuts() {
     return List.of();
   }
@@ -117,8 +112,7 @@ public sealed interface Consent {
     }
 
     /**
-     * Returns the message format that the policy's endpoint takes; empty if the endpoint does not
-     * come from the policy.
+     * Returns the message format for the policy's endpoint; empty if the policy sets no endpoint.
      */
     public Optional<Format> policyFormat() {
       return policy != null && hasPolicyEndpoint()
@@ -136,8 +130,8 @@ public sealed interface Consent {
     }
 
     /**
-     * Returns the line "not sent, since it could not be disclosed". With consent granted, the only
-     * reason not to send is that the operator could not be shown the telemetry announcement.
+     * Returns "not sent, since it could not be disclosed", the only reason that is left once
+     * consent is granted.
      */
     @Override
     public LogText notSent() {
@@ -172,10 +166,8 @@ public sealed interface Consent {
    * Somebody has opted out, or may have: the agent opens no socket and looks up no host name.
    *
    * @param by the variable, setting or unreadable source that counts as the opt-out
-   * @param unclearOptOuts the sources whose value is neither true nor false; each counts as an
-   *     opt-out
-   * @param hasDeclinedOptIn whether an opt-in is required here and {@code by} is an environment
-   *     variable
+   * @param unclearOptOuts the sources that opt out with a value that is neither true nor false
+   * @param hasDeclinedOptIn whether an opt-in is required and {@code by} is an environment variable
    */
   record OptedOut(Statement by, List<String> unclearOptOuts, boolean hasDeclinedOptIn)
       implements Consent {
@@ -184,8 +176,9 @@ public sealed interface Consent {
     }
 
     /**
-     * Returns whether somebody has really opted out; false if the opt-out is only assumed, because
-     * a source cannot be read or a setting came after premain and cannot be obeyed.
+     * Returns false if the opt-out is only assumed because the environment, the system properties
+     * or a product's own settings are unreadable, or a setting came after premain and cannot be
+     * obeyed. Otherwise returns true.
      */
     public boolean isCertain() {
       return by.origin().kind() != Origin.Kind.UNREADABLE_ENVIRONMENT
@@ -211,7 +204,6 @@ public sealed interface Consent {
     }
   }
 
-  /** An opt-in is required here, and nobody has clearly opted in. */
   record NotOptedIn(OptIn.No answer) implements Consent {
     @Override
     public LogText notSent() {
@@ -224,7 +216,7 @@ public sealed interface Consent {
     }
   }
 
-  /** Nothing is sent any more, because the date in the setting {@code until} has come. */
+  /** The date in the setting {@code until} has come, so nothing is sent. */
   record Over(LocalDate until) implements Consent {
     @Override
     public LogText notSent() {
@@ -283,13 +275,11 @@ public sealed interface Consent {
   }
 
   /**
-   * Decides whether messages may be sent. Any opt-out wins over any opt-in. An opt-out or a missing
-   * opt-in is reported before a missing endpoint: a message that only lacks an endpoint may be sent
-   * later, but a message without consent may not.
+   * Decides whether messages may be sent. Any opt-out wins over any opt-in, even the policy's.
+   * Missing consent is reported before a missing endpoint, since a message that only lacks an
+   * endpoint may be sent later.
    *
-   * @param statements the values of settings and opt-out variables, from all sources so far
-   * @param settings with the endpoint and the organization's policy, which may forbid sending or
-   *     supply a missing opt-in, but never overrules an opt-out
+   * @param statements the settings and opt-out variables from all sources so far
    * @param profile the id of the profile that reports
    * @param question the request for an opt-in if {@link #isOptInRequired}; else null
    * @param now in milliseconds since 1970; the setting {@code until} takes effect at midnight UTC

@@ -24,10 +24,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds all opt-outs and opt-ins seen in this process so far, for the agent and for the command
- * {@code ledger send}. The sources that can change are reread for each message, and nothing is ever
- * removed: an opt-out stays until the restart. A temporary failure to read a source is not kept, so
- * it holds back only the current message. {@link OptOutScope} decides whose opt-outs count.
+ * Holds all opt-outs and opt-ins seen in this process. Sources that can change are reread for each
+ * message, and an opt-out stays until the restart. A temporary failure to read a source holds back
+ * only the current message.
  */
 public final class ConsentState {
 
@@ -38,32 +37,25 @@ public final class ConsentState {
   private final OptOutScope scope;
   private final List<Statement> statements;
 
-  /**
-   * The ids of the embedded products that have opted out. Their data is left out, but the server's
-   * messages are still sent.
-   */
+  /** The ids of the embedded products whose data is left out of messages, because of an opt-out. */
   private final Set<String> excluded = new HashSet<>();
 
   /**
-   * The profiles of other copies of the agent, cached by the value of the setting that names them,
-   * so that their files are read once.
+   * The profiles of other copies of the agent, cached by the value of their setting {@code
+   * profiles}.
    */
   private final Map<String, List<ProfileHeader>> ofCopies = new HashMap<>(0);
 
   private int copiesRead;
 
-  /**
-   * The settings that came after premain or from another copy of the agent; null until there is
-   * one.
-   */
   private @Nullable LateSettings late;
 
   /**
-   * Creates the state from the sources that the settings were read from.
+   * Creates the state.
    *
    * @param process the current system properties and environment variables
    * @param copies the arguments of each copy of the agent in this JVM, including this copy; the
-   *     list grows
+   * list grows
    */
   public ConsentState(
       Settings settings, ProcessValues process, List<String> copies, Products products) {
@@ -82,7 +74,7 @@ public final class ConsentState {
   }
 
   /**
-   * Returns a log line for each setting that has no effect because it came after premain or from
+   * Returns a log line for each setting that was ignored because it came after premain or from
    * another copy of the agent. The list only grows.
    */
   public synchronized List<LogText> ignoredSettings() {
@@ -92,7 +84,7 @@ public final class ConsentState {
 
   /**
    * Returns the environment variables that opt out of a product's messages, first the one that
-   * operators are told to use.
+   * operators are told to use. Global ones such as {@code DO_NOT_TRACK} are not added.
    */
   public synchronized Set<String> optOutVariables(ProfileHeader reporting) {
     var variables = ownVariables(reporting);
@@ -114,19 +106,19 @@ public final class ConsentState {
   }
 
   /**
-   * Decides whether the messages of a product may be sent now.
+   * Decides whether a product's messages may be sent now.
    *
-   * @param fields the fields that would be sent; if null, an opt-in that is limited to a specific
-   *     set of fields does not count
+   * @param fields the fields that would be sent; if null, an opt-in that is limited to a set of
+   * fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(with(readStatements(reporting)), reporting, fields);
   }
 
   /**
-   * Decides from the stored opt-outs and opt-ins, which hold until the restart, without reading any
-   * source again. This is for the announcement at the start: it is shown once, so it must not say
-   * that nothing is sent just because a product's telemetry switch is unreadable for the moment.
+   * Decides from the stored opt-outs and opt-ins alone, without reading any source again. This is
+   * for the announcement at the start, which is shown once and so must not depend on a source that
+   * is unreadable for the moment.
    */
   public synchronized Consent decideLasting(
       ProfileHeader reporting, OptIn.@Nullable Fields fields) {
@@ -134,17 +126,16 @@ public final class ConsentState {
   }
 
   /**
-   * Reads the current opt-outs and opt-ins for a product's messages. Stores those that hold until
-   * the restart, and returns those that count for this decision only, such as for a source that is
-   * unreadable right now.
+   * Reads the current opt-outs and opt-ins, and returns those that count for this decision only,
+   * such as for a source that is unreadable right now. The others are stored until the restart.
    */
   private List<Statement> readStatements(ProfileHeader reporting) {
     var variables =
         ProductVariables.ofMessage(
             ownVariables(reporting), scope.variablesOfPossibleOwners(reporting), optIn(reporting));
     if (reporting.rank() == Rank.COMPONENT) {
-      // The opt-out of a component (a library) removes only its own data from messages, so it is
-      // not stored as an opt-out of the process.
+      // Do not store a library's opt-out as an opt-out of the process: it removes only that
+      // library's data.
       return variables.in(process);
     }
     var forNow = new ArrayList<Statement>(0);
@@ -180,12 +171,11 @@ public final class ConsentState {
   }
 
   /**
-   * Decides whether a message from a ledger file, which was made elsewhere, may be sent from this
-   * process. The values of its product's variables are not stored, since the next message may be of
-   * another product.
+   * Decides whether a message from a ledger file may be sent from this process. The values of its
+   * product's variables are not stored, since the next message may be of another product.
    *
-   * @param recorded the names of the opt-out variables where the message was made, first the one
-   *     that operators were told to use
+   * @param recorded the names of the opt-out variables in the ledger entry, first the one that
+   * operators were told to use
    */
   public synchronized Consent decideForRecorded(
       String profile, Collection<String> recorded, OptIn.Fields fields) {
@@ -202,8 +192,8 @@ public final class ConsentState {
   }
 
   /**
-   * Returns whether an embedded product has opted out, and so must be left out of the reporting
-   * product's next message.
+   * Returns whether an embedded product's data must be left out of the next message, because
+   * somebody has opted out of it or its telemetry switch is unreadable.
    */
   public synchronized boolean excludes(ProfileHeader embedded, ProfileHeader reporting) {
     if (excluded.contains(embedded.id())) {
@@ -222,8 +212,8 @@ public final class ConsentState {
   }
 
   /**
-   * Returns the headers of the profiles that other copies of the agent were given. Stores an
-   * opt-out if such a profile is unreadable, since it may define an opt-out variable that is set.
+   * Returns the profiles that other copies of the agent were given. Stores an opt-out if one is
+   * unreadable, since it may define an opt-out variable that is set.
    */
   private List<ProfileHeader> profilesOfCopies() {
     var headers = new ArrayList<ProfileHeader>(0);
@@ -263,15 +253,12 @@ public final class ConsentState {
     return all;
   }
 
-  /**
-   * Reads the agent's system properties and the arguments of other copies of the agent, and stores
-   * the settings that are new since the last call.
-   */
+  /** Stores any new settings from the system properties and from other copies of the agent. */
   public synchronized void refresh() {
     var properties = Statements.inCurrentProperties(process);
     addSettings(add(properties), false);
-    // Usually none of the agent's properties is set, and then the classes that read the JVM's
-    // options are not loaded.
+    // Read the JVM's options only if one of the agent's system properties is set, since that loads
+    // several classes.
     if (!properties.isEmpty()) {
       add(LateStatements.inReplacedOptions(process));
     }
@@ -296,8 +283,8 @@ public final class ConsentState {
   }
 
   /**
-   * Stores the settings that are not stored yet, and those in any configuration file that they
-   * name. Returns what was added.
+   * Stores and returns the settings that are not stored yet, including those in any configuration
+   * file that they name.
    */
   private List<Statement> add(List<Statement> later) {
     var before = statements.size();

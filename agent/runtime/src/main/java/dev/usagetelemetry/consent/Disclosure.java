@@ -26,17 +26,14 @@ public final class Disclosure {
 
   private Disclosure() {}
 
-  /**
-   * Returns whether two lines of a server's output are the heading and underline that begin the
-   * disclosure.
-   */
+  /** Returns whether two lines are the disclosure's heading and its underline. */
   public static boolean beginsWith(String first, String second) {
     return first.equals(HEADING) && second.equals(RULE);
   }
 
   /**
-   * Returns whether a line of a server's output looks like a line of the telemetry announcement
-   * that an operator sees after opting out.
+   * Returns whether a line looks like part of the telemetry announcement that an operator sees
+   * after opting out.
    */
   public static boolean hasLine(String line) {
     return line.equals(HEADING)
@@ -93,8 +90,8 @@ public final class Disclosure {
   }
 
   /**
-   * Returns where to find more information: the vendor's URL, or else a command of the agent's jar.
-   * The jar's path is left out, since the agent logs no paths.
+   * Returns the vendor's URL for more information, or else a command of the agent's jar, without
+   * its path since the agent logs no paths.
    */
   private static String more(Identity identity) {
     return identity.moreInformation().isEmpty()
@@ -111,11 +108,10 @@ public final class Disclosure {
   }
 
   /**
-   * Returns the sentences that say that messages hold no names or addresses, how often their ids
-   * change, and when the collection ends, if it does. Each begins with a blank. Anonymous messages
+   * Returns the sentences, each after a blank, that say that messages hold no names or addresses,
+   * how often their ids change, and when the collection ends, if it does. Anonymous messages
    * ({@code privacy=strict}, no service label) get only the end date. No others are called
-   * anonymous: ids show whether two messages are from one server, and exact sizes are unique to
-   * most servers.
+   * anonymous, since ids and exact sizes can single out a server.
    */
   private static String promise(Identity identity, Ids ids) {
     var names =
@@ -129,9 +125,9 @@ public final class Disclosure {
   }
 
   /**
-   * Returns the end of the sentence that says that messages hold no addresses, and how often their
-   * ids change. It says "at least" every 90 days, since ids change at each start if the cluster has
-   * no secret to derive them from.
+   * Returns the end of the sentence that says that messages hold no addresses, and whether and when
+   * their ids change. "At least every 90 days" allows for ids that change at each start, since the
+   * cluster has no secret to derive them from.
    */
   private static String addressesAnd(Ids ids) {
     return ids == Ids.NONE
@@ -177,8 +173,8 @@ public final class Disclosure {
   }
 
   /**
-   * The disclosures of a product that requires an opt-in: the request, or the confirmation of the
-   * answer. A separate class, so that most server starts do not load it.
+   * The disclosures of a product that requires an opt-in. A separate class, so that most server
+   * starts do not load it.
    */
   private static final class AskingFirst {
     private AskingFirst() {}

@@ -10,23 +10,21 @@ import java.net.URISyntaxException;
 import java.util.ArrayList;
 
 /**
- * Who collects data about which product, in the words of the disclosure. Each value comes from the
- * settings or else from the profile. Uses no lambdas, like all code that runs at a server's start:
- * each costs the JVM at least one class.
+ * Who collects data about which product, in the words of the disclosure. Uses no lambdas, since
+ * each would cost a starting server at least one class.
  *
  * @param product the product as its users call it, such as {@code Apache Kafka}
  * @param company who collects the data
  * @param isEmbedded whether the product is a framework or a container inside an application that
- *     the agent cannot name
- * @param moreInformation the URL with more information; empty if nobody has given one
+ * the agent cannot name
+ * @param moreInformation a URL; empty if there is none
  * @param command the command of the jar that shows what is collected
- * @param optOutVariable the environment variable that an operator sets to opt out
  * @param optOutSetting the product's own setting that opts out too; empty if it has none
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
- *     can be linked to the next
+ * can be linked to the next
  * @param service the service label of the messages; empty if they have none
  * @param until the day on which the collection ends; empty if it does not end
- * @param asksForNotices whether the endpoint's response to a message can bring notices
+ * @param asksForNotices whether the endpoint's response can bring notices, such as advisories
  */
 public record Identity(
     String product,
@@ -44,38 +42,29 @@ public record Identity(
   private static final String STOCK_JAR = "usage-telemetry-agent.jar";
 
   /**
-   * The {@code Implementation-Title} in the manifest of the agent's jar, which stays the same in a
-   * vendor's branded jar.
+   * The {@code Implementation-Title} in the manifest of the agent's jar, also if a vendor has
+   * branded it.
    */
   private static final String TITLE = "Usage Telemetry Agent";
 
-  /**
-   * The disclosure's name for who collects the data if an organization's policy redirects the
-   * messages.
-   */
   static final String YOUR_ORGANIZATION = "your organization";
 
   /**
-   * The words that follow the name of a setting which is read from a framework's application
+   * The words that the disclosure appends to the name of a setting from an application's
    * configuration.
    */
   static final String IN_CONFIGURATION = " in the application's configuration";
 
-  /**
-   * Returns the facts for the telemetry announcement (product, company, opt-out), describing a
-   * framework or a container as part of another server.
-   */
   public static Identity of(ProfileHeader header, Settings settings) {
     return of(header, settings, false);
   }
 
   /**
-   * Returns the names of the product and of the collecting company, and the other facts of the
-   * telemetry announcement, for a server that has started.
+   * Returns the facts for the telemetry announcement (product, company, opt-out).
    *
-   * @param isStandalone whether its own main class has started it. If not, a framework or a
-   *     container is described as part of another server; one with application configurations, such
-   *     as Spring Boot, always is
+   * @param isStandalone whether the product's own main class has started it, so that a framework or
+   * a container is not described as part of another server; ignored for one with application
+   * configurations, such as Spring Boot
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());
@@ -112,17 +101,17 @@ public record Identity(
   }
 
   /**
-   * Returns the file name of the agent's jar, quoted for a shell if necessary. Falls back to the
-   * standard name if the real one is unknown or cannot be used.
+   * Returns the file name of the agent's jar, quoted for a shell if necessary; the standard name if
+   * the real one is unknown or unusable.
    */
   public String jar() {
     try {
       var source = Identity.class.getProtectionDomain().getCodeSource();
-      // Ask the package of the agent's class loader for the manifest's title: most other classes of
+      // Get the package of the agent's class loader to read the jar's title: most other packages of
       // the agent are loaded without the manifest.
       var entry = Identity.class.getClassLoader().getClass().getPackage();
-      // If the agent was merged into an application's jar, java -jar would start that server and
-      // not the agent's commands, so use the standard jar name.
+      // Use the standard name if the agent was merged into an application's jar, since java -jar
+      // would start that application.
       return source != null && TITLE.equals(entry.getImplementationTitle())
           ? shellWord(
               new File(source.getLocation().toURI().getPath()).getName(), File.separatorChar)
@@ -133,8 +122,8 @@ public record Identity(
   }
 
   /**
-   * Returns a file name as an argument for {@code java -jar} in a shell, quoted if necessary; the
-   * agent's standard jar name if it cannot be quoted safely.
+   * Quotes a jar's file name for a shell if necessary; returns the agent's standard jar name if
+   * that is not safely possible.
    *
    * @param separator the path separator; a backslash means Windows, where only double quotes work
    */
@@ -142,7 +131,8 @@ public record Identity(
     var isPlain = true;
     for (var i = 0; i < name.length(); i++) {
       var c = name.charAt(i);
-      // A backtick would end a Markdown code span, and Windows expands % and $ even in quotes.
+      // Do not use such a name: a backtick would end a Markdown code span, and Windows expands %
+      // and $ even in quotes.
       if (c == '`' || (separator == '\\' && (c == '%' || c == '$'))) {
         return STOCK_JAR;
       }
@@ -169,10 +159,9 @@ public record Identity(
   }
 
   /**
-   * Returns the opt-out variable that operators are told to use: the one from the settings, else
-   * the profile's own, else one made from the setting {@code product}, else one made from the
-   * profile's id. A profile has its own if the product's container image would take the usual name
-   * for one of its settings.
+   * Returns the opt-out variable that operators are told to use: the one that the settings or else
+   * the profile name, else one made from the setting {@code product} or else the profile's id. A
+   * profile names one if its container image would mistake the usual name for a setting.
    */
   private static String optOutVariable(ProfileHeader header, Settings settings) {
     var variables = new ArrayList<String>();

@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The request for an opt-in, for a product that may send nothing without explicit consent.
  *
- * <p>Only a clear opt-in counts. A refusal or an unclear value from any source prevents the opt-in,
- * whatever the other sources say. An opt-in may name a set of fields. It then covers only these,
- * and fields and tokens of later releases wait until it is renewed.
+ * <p>An opt-in may name a set of fields. What later releases add is then not sent until the opt-in
+ * is renewed.
  */
 public final class OptIn {
 
@@ -43,8 +42,8 @@ public final class OptIn {
   }
 
   /**
-   * Creates the request for an opt-in to these fields. If they are null, only an opt-in that is not
-   * limited to a set of fields counts.
+   * Creates the request for an opt-in to these fields. If they are null, only an unlimited opt-in
+   * such as {@code true} counts.
    */
   static OptIn about(String variable, @Nullable Fields fields) {
     return new OptIn(variable, fields == null ? () -> "" : fields);
@@ -54,14 +53,14 @@ public final class OptIn {
   public interface Fields {
 
     /**
-     * Returns the name (a hash) of the set, which an operator can opt in with; empty if it has no
-     * name.
+     * Returns the name (a hash) of the set, which an operator can give as the value of the opt-in;
+     * empty if it has none.
      */
     String name();
 
     /**
-     * Returns which of the current fields are covered by an opt-in to an earlier release's set of
-     * fields, given that set's name (a hash); none if the name is unknown.
+     * Returns the current fields that an earlier release's set, given by its name (a hash), also
+     * had; none if the name is unknown.
      */
     default Coverage coveredBy(String earlier) {
       return Coverage.NONE;
@@ -101,10 +100,7 @@ public final class OptIn {
     }
   }
 
-  /**
-   * An earlier release's set of fields to which an opt-in is limited: the setting that names it,
-   * and which of the current fields it covers.
-   */
+  /** An earlier release's set of fields to which an opt-in is limited. */
   record EarlierSet(Statement namedBy, Coverage coverage, Fields today) {}
 
   /**
@@ -119,8 +115,8 @@ public final class OptIn {
       implements Result {}
 
   /**
-   * Decides from the values of {@code optin} in all sources whether somebody has clearly opted in.
-   * A refusal or an unclear value anywhere prevents that.
+   * Decides whether somebody has clearly opted in. A refusal or an unclear value of {@code optin}
+   * in any source prevents that.
    *
    * @param policy the organization's policy, which may opt in for all its servers
    */
@@ -129,7 +125,8 @@ public final class OptIn {
     var notUnderstood = new ArrayList<String>();
     @Nullable EarlierSet earlier = null;
     for (var each : statements) {
-      // Some platforms set a variable to the empty string if nobody has filled it in.
+      // Skip other settings, and an empty opt-in: some platforms set a variable to the empty string
+      // if nobody has filled it in.
       if (!each.key().equals(Key.OPTIN) || each.value().isEmpty()) {
         continue;
       }

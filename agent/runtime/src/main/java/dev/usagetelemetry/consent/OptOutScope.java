@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides whose opt-out counts for a message: which products' variables, which products' own
- * telemetry switches, and which application configurations. It stores nothing; {@link ConsentState}
- * does.
+ * Decides which products' opt-out variables, telemetry switches and application configurations
+ * count for a message.
  *
- * <p>None of this depends on recognizing a server (contributing/decisions/0026). A product's switch
- * is read as soon as its classes are loaded, whether or not its profile has seen it start. A switch
- * that cannot be read counts as an opt-out.
+ * <p>None of this depends on recognizing a server (contributing/decisions/0026): a product's switch
+ * is read as soon as its classes are loaded.
  */
 final class OptOutScope {
 
@@ -30,12 +28,9 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-out variables that stop all messages of this process: those of the reporting
-   * product, of the other products here, of those that the jar is branded for, and of other agent
-   * copies' profiles. Variables of other components (libraries) are left out, since they remove
-   * only that component's data.
-   *
-   * @param ofCopies the profiles of other copies of the agent
+   * Returns the opt-out variables of the reporting product, of the other products in this process,
+   * of those that the jar is branded for, and of other agent copies' profiles. Those of other
+   * libraries are left out, since they remove only that library's data.
    */
   Set<String> variables(ProfileHeader reporting, Collection<ProfileHeader> ofCopies) {
     var known = new ArrayList<>(products.known());
@@ -60,9 +55,9 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-out variables of all known products except components (libraries) if the
-   * reporting server is a framework, a container or a server without a profile, since such a server
-   * may be a part of any product. Otherwise returns none.
+   * Returns the opt-out variables of all known products except libraries if the reporting server is
+   * a framework, a container or without a profile, since it may then be part of any product.
+   * Otherwise returns none.
    */
   Set<String> variablesOfPossibleOwners(ProfileHeader reporting) {
     var variables = new LinkedHashSet<String>();
@@ -78,8 +73,7 @@ final class OptOutScope {
 
   /**
    * Returns whether the opt-out variables of a product's profile stop all messages of the process.
-   * False for a component (a library), and for a server that only the setting {@code product}
-   * names, whose variables come from the settings.
+   * False for a library, and for a server that only the setting {@code product} names.
    */
   private boolean hasVariables(ProfileHeader product) {
     return product.rank() != Rank.COMPONENT
@@ -87,9 +81,8 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-out variables that this agent knows for a message from a ledger file. They
-   * count besides those in the ledger entry, since a forged entry, or one of an early version, may
-   * lack them.
+   * Returns the opt-out variables that this agent knows for the profile of a message from a ledger
+   * file, since a forged or old entry may lack them.
    */
   Set<String> variablesOfRecorded(String profile) {
     var variables = new LinkedHashSet<String>();
@@ -104,11 +97,10 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the opt-outs that stop the reporting product's messages, read from each present
-   * product's own telemetry setting and application configurations. Skips a setting that removes
-   * only an embedded product's data.
+   * Returns the opt-outs in the telemetry switches and application configurations of the products
+   * in this process. Skips a switch that removes only an embedded product's data.
    *
-   * @param variables the opt-out variables to look for in the configurations, in any spelling
+   * @param variables the opt-out variables to look for in the configurations
    */
   List<Statement> optOuts(ProfileHeader reporting, ProductVariables variables) {
     var statements = new ArrayList<Statement>(0);
@@ -122,11 +114,11 @@ final class OptOutScope {
   }
 
   /**
-   * Returns the settings that may keep an embedded product's data out of the reporting product's
-   * message: its own telemetry switch and, for a component (a library), its opt-out variables.
+   * Returns the settings that may keep an embedded product's data out of a message: its telemetry
+   * switch and, for a library, its opt-out variables.
    *
    * @param asksConfigurations whether to read application configurations too; false once nothing is
-   *     sent anyway
+   * sent anyway
    */
   List<Statement> aboutEmbedded(
       ProfileHeader embedded,
@@ -161,10 +153,9 @@ final class OptOutScope {
 
   /**
    * Returns whether a product's own telemetry switch removes only that product's data, instead of
-   * stopping the reporting product's whole message. That is so for a library, and for a product
-   * that the reporting product is known to embed, unless its profile extends the switch to the
-   * whole JVM. A vendor who embeds Hazelcast turns Hazelcast's telemetry off, which is no
-   * operator's opt-out from the vendor's.
+   * stopping the whole message. That is so for a library or a product that the reporting product is
+   * known to embed, unless the switch is declared for the whole JVM. A vendor who embeds Hazelcast
+   * turns its telemetry off, which is not the operator's opt-out.
    */
   private boolean isOnlyEmbedded(ProfileHeader product, ProfileHeader reporting) {
     if (product.id().equals(reporting.id()) || product.isOptOutForWholeJvm()) {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a product's own telemetry switch and its applications' configuration, and turns them into
- * opt-out statements. A value that cannot be read counts as an opt-out.
+ * Reads the opt-outs in a product's own telemetry switch and its applications' configuration. An
+ * unreadable value counts as an opt-out.
  */
 final class ProductOptOuts {
 
@@ -48,9 +48,8 @@ final class ProductOptOuts {
   }
 
   /**
-   * Returns the opt-outs in the configuration of the product's applications, however these spell
-   * the variables. Only opt-outs count there: whoever ships an application cannot opt in for its
-   * operator.
+   * Returns the opt-outs and declined opt-ins in the configuration of the product's applications.
+   * An opt-in is ignored: whoever ships an application cannot opt in for its operator.
    */
   List<Statement> fromConfiguration(ProductVariables variables) {
     if (activity() == Activity.NONE) {
@@ -76,10 +75,7 @@ final class ProductOptOuts {
     return products.activityOf(product, reporting);
   }
 
-  /**
-   * Returns a temporary opt-out for an unreadable source. It holds back one message, and the source
-   * is read again for the next.
-   */
+  /** Returns an opt-out for an unreadable source, which holds back only the current message. */
   private List<Statement> unreadable(String what, ReadingFailed why) {
     var kind =
         activity() == Activity.RUNNING

@@ -19,13 +19,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The environment variables with which operators opt out or in: for one product, such as {@code
- * KAFKA_TELEMETRY_OPTOUT} and {@code KAFKA_TELEMETRY_OPTIN}, or for all.
+ * The environment variables with which operators opt out or in, such as {@code
+ * KAFKA_TELEMETRY_OPTOUT}.
  *
- * <p>A product has one for each of its names, and each counts, so a vendor who renames it does not
- * cancel an opt-out. Misspelled and guessed names opt out too ({@code do_not_track}, {@code
- * -Dusage.telemetry.opt-out}, {@link SwitchName}), also as system properties and in an
- * application's configuration, since nothing would tell the operator that they have no effect.
+ * <p>A product has one for each of its names, so renaming it does not cancel an opt-out. Other
+ * spellings ({@code do_not_track}) and guessed names ({@link SwitchName}) opt out too, also as
+ * system properties and in an application's configuration, since the operator would not notice that
+ * they have no effect.
  *
  * <p>Uses no streams or lambdas, since every server start runs this.
  */
@@ -37,8 +37,8 @@ public final class ProductVariables {
 
   /**
    * The variables that opt out of every product: the agent's own, that of
-   * https://consoledonottrack.com, the agent's off switch (which gets here only with an unclear
-   * value), and the variable that stops the reports of Red Hat's builds of many servers.
+   * https://consoledonottrack.com, the one that disables the agent (an unclear value only opts
+   * out), and the one that stops the reports of Red Hat's builds.
    */
   private static final List<String> GLOBAL_OPT_OUTS =
       List.of(
@@ -50,10 +50,7 @@ public final class ProductVariables {
   private final String subject;
   private final String optIn;
 
-  /**
-   * Maps the normalized spelling of each documented variable to its setting, {@code optout} or
-   * {@code optin}.
-   */
+  /** Maps the normalized name of each variable to its setting, {@code optout} or {@code optin}. */
   private final Map<String, String> keys = new HashMap<>();
 
   /** The documented opt-out variables from which an operator may have guessed a similar name. */
@@ -67,12 +64,12 @@ public final class ProductVariables {
   }
 
   /**
-   * Returns the variables that count for a message: the given variables, and those that apply to
-   * every product.
+   * Returns the given opt-out and opt-in variables together with the global ones, such as {@code
+   * DO_NOT_TRACK}.
    *
    * @param own the opt-out variables of the products in this process
-   * @param others opt-out variables that count only under their documented names, and not under
-   *     guessed names
+   * @param others more opt-out variables, for which guesses such as {@code DISABLE_KAFKA_TELEMETRY}
+   * do not count
    * @param optIn the variable that opts in; empty if there is none
    */
   static ProductVariables ofMessage(Set<String> own, Set<String> others, String optIn) {
@@ -111,7 +108,10 @@ public final class ProductVariables {
     return subject;
   }
 
-  /** Returns whether a name is one of these variables, or a misspelling or a guess of one. */
+  /**
+   * Returns whether a name is one of these variables, ignoring case and punctuation, or a guess of
+   * one such as {@code DISABLE_KAFKA_TELEMETRY}.
+   */
   boolean hasName(String name) {
     var spelling = Key.spelling(name);
     return keys.containsKey(spelling)
@@ -133,8 +133,8 @@ public final class ProductVariables {
     try {
       addProperties(process, statements);
     } catch (RuntimeException unreadable) {
-      // This opt-out is temporary: unlike the environment, the system properties may be readable
-      // again for the next message.
+      // This opt-out is temporary: the system properties may be readable again for the next
+      // message.
       statements.add(
           optOut(Origin.named(Origin.Kind.UNREADABLE_PRODUCT_SETTING, "the system properties")));
     }
@@ -195,8 +195,8 @@ public final class ProductVariables {
   }
 
   /**
-   * Returns the opt-out variables of one product: the one that its profile gives, if any, then
-   * those made from its id and from its name.
+   * Returns a product's opt-out variables: the one that its profile names, if any, then those made
+   * from its id and its name.
    */
   public static Set<String> of(ProfileHeader header) {
     var variables = new LinkedHashSet<String>();
@@ -223,10 +223,9 @@ public final class ProductVariables {
   }
 
   /**
-   * Adds the opt-out variable for a product name, {@code <PRODUCT>_TELEMETRY_OPTOUT} in upper snake
-   * case: {@code my server} becomes {@code MY_SERVER_TELEMETRY_OPTOUT}. A variable that would begin
-   * with a digit gets a leading underscore, since no shell could set it otherwise. A name without
-   * an ASCII letter or digit gets no variable; a profile's id always gets one.
+   * Adds the opt-out variable for a product name: {@code MY_SERVER_TELEMETRY_OPTOUT} for {@code my
+   * server}. A leading digit gets an underscore before it, so that a shell can set the variable. A
+   * name without an ASCII letter or digit adds nothing.
    */
   public static void addNamed(String product, Collection<String> to) {
     var name = new StringBuilder();
@@ -245,11 +244,11 @@ public final class ProductVariables {
 
   /**
    * Returns the opt-in variable: {@code KAFKA_TELEMETRY_OPTIN} for {@code KAFKA_TELEMETRY_OPTOUT}.
-   * No setting can choose it freely, since a variable that every image sets ({@code PATH}, {@code
-   * CI}) must not count as an opt-in.
+   * No setting can choose it freely, since a common variable such as {@code CI} must not count as
+   * an opt-in.
    *
-   * @param names names of the product; if the opt-out variable lacks {@code TELEMETRY_OPTOUT}, the
-   *     result is made from the first usable name
+   * @param names names of the product; the first usable one is taken if the opt-out variable lacks
+   * {@code TELEMETRY_OPTOUT}
    */
   static String optInOf(String optOutVariable, String... names) {
     var variables = new ArrayList<String>(1);

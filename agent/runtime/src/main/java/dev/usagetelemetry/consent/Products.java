@@ -10,14 +10,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The products in a process, with their telemetry switches and application configurations. These
- * are facts; {@link OptOutScope} decides what follows from them. The default methods describe a
- * process without products, such as the command {@code ledger send}.
+ * The products in a process, with their telemetry switches and application configurations. The
+ * default methods describe a process without products, such as the command {@code ledger send}.
  */
 public interface Products {
 
   enum Activity {
-    /** Nothing shows that the product is in use in this process. */
     NONE,
     /**
      * The product's code is loaded, but its start was not seen: it is still starting, or its
@@ -39,37 +37,31 @@ public interface Products {
   }
 
   /**
-   * Returns the profiles that the setting {@code profiles} of another copy of the agent names;
-   * empty if they are unreadable.
+   * Reads the profiles that another copy of the agent was given; an empty Optional means that they
+   * are unreadable.
    */
   default Optional<List<ProfileHeader>> namedBy(Statement profiles) {
     return Optional.empty();
   }
 
-  /**
-   * Returns whether the product's profile was supplied through the settings, and is not built in.
-   */
   default boolean hasCustomProfile(ProfileHeader product) {
     return false;
   }
 
   /**
-   * Returns whether this process reports only because the setting {@code unknown-servers} allows
-   * servers that no profile recognizes.
+   * Returns whether this process reports only because the setting {@code unknown-servers} is on.
    */
   default boolean needsUnknownServers(ProfileHeader reporting) {
     return false;
   }
 
-  /**
-   * Returns the life cycle state of a product, in the process for which {@code reporting} reports.
-   */
+  /** Returns whether a product is unused, loaded, running or stopped in this process. */
   default Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
     return Activity.NONE;
   }
 
   /**
-   * Returns whether the product's own telemetry switch opts out.
+   * Returns whether the product's own telemetry switch is off.
    *
    * @throws ReadingFailed if the switch cannot be read
    */
@@ -97,10 +89,10 @@ public interface Products {
    * Returns the names and values of the matching properties in the configurations of a product's
    * applications.
    *
-   * @param subject the component that the names are about, or empty for the whole message; each
-   *     subject must be read separately
-   * @throws ReadingFailed if any application's configuration cannot be read, or if an application
-   *     has gone before its configuration was ever read
+   * @param subject the id of the library whose opt-outs are sought, or empty for those of the whole
+   * message; each subject must be read separately
+   * @throws ReadingFailed if a configuration cannot be read, or an application has gone before its
+   * configuration was ever read
    */
   default List<Map.Entry<String, String>> configured(
       ProfileHeader product, String subject, Predicate<String> isSought) {

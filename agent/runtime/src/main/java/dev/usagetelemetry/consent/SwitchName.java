@@ -7,21 +7,18 @@ import java.util.List;
 
 /**
  * The meaning of an undocumented variable name that an operator might guess, such as {@code
- * USAGE_TELEMETRY_ENABLED} or {@code DISABLE_KAFKA_TELEMETRY}.
+ * DISABLE_KAFKA_TELEMETRY}.
  *
- * <p>A name is a switch if it has the word "telemetry", the name of a product or "usage", and
- * besides these only words for turning something on or off, in any order. Any other word makes it
- * the name of something else, as in Kubernetes's {@code USAGE_TELEMETRY_SERVICE_PORT}.
+ * <p>Such a name has "telemetry", a product's name or "usage", and otherwise only words for on or
+ * off and filler words. Any other word rules it out, as in Kubernetes's {@code
+ * USAGE_TELEMETRY_SERVICE_PORT}.
  */
 enum SwitchName {
   NONE,
   TURNS_ON,
   TURNS_OFF;
 
-  /**
-   * A compile-time constant, so that callers can search a name for this word without loading this
-   * class.
-   */
+  /** A compile-time constant, so that using it does not load this class. */
   static final String TELEMETRY = "telemetry";
 
   /** Longer names are ignored, which limits the recursion that splits a name into words. */
@@ -41,11 +38,10 @@ enum SwitchName {
   private static final List<String> REFUSALS = words("disable disabled none never n deny denied");
 
   /**
-   * Returns whether a guessed name turns telemetry on, turns it off, or is no switch.
+   * Returns whether a guessed variable name means "telemetry on", "telemetry off" or neither.
    *
    * @param spelling the name, normalized by {@link Key#spelling}
-   * @param variables the documented opt-out variables; each yields a product's name once
-   *     "telemetry" and "optout" are removed
+   * @param variables the documented opt-out variables, from which the product names are taken
    */
   static SwitchName of(String spelling, Collection<String> variables) {
     if (!spelling.contains(TELEMETRY) || spelling.length() > MAX_LENGTH) {
@@ -83,10 +79,10 @@ enum SwitchName {
   }
 
   /**
-   * Returns the value of the setting {@code optout} that a variable with a guessed name means. If
-   * the name means "off", as in {@code DISABLE_TELEMETRY}, that is the value itself. Otherwise it
-   * is "true" only for a clear "off" value, since {@code USAGE_TELEMETRY} may as well hold the path
-   * of the jar.
+   * Translates the value of a variable with a guessed name into a value of the setting {@code
+   * optout}. If the name means "off", as {@code DISABLE_KAFKA_TELEMETRY} does, the value is
+   * unchanged. Otherwise only a clear "off" value yields "true", since {@code USAGE_TELEMETRY} may
+   * as well hold the path of the jar.
    */
   String asOptOut(String value) {
     return this == TURNS_OFF

@@ -34,8 +34,8 @@ public final class FileWriters {
   private FileWriters() {}
 
   /**
-   * Returns whether arbitrary local users could have written or replaced the file; on Windows,
-   * anybody but the administrators. Also true if that cannot be found out.
+   * Returns whether arbitrary local users could have written or replaced the file, or true if that
+   * cannot be found out. On Windows, any writer who is not an administrator makes it true.
    */
   public static boolean isWritableByAnybody(File file) {
     try {
@@ -49,8 +49,8 @@ public final class FileWriters {
   }
 
   /**
-   * Returns whether arbitrary local users can write or replace the file. Checks both the path and
-   * its link target, since whoever can replace a link can point it elsewhere.
+   * Returns whether arbitrary local users can write or replace the file. Checks a link as well as
+   * its target, since whoever can replace a link can point it elsewhere.
    */
   static boolean isOpenOnUnix(Path file, Mounts mounts) throws IOException {
     return isReplaceable(file, mounts) || isReplaceable(file.toRealPath(), mounts);
@@ -113,8 +113,8 @@ public final class FileWriters {
   }
 
   /**
-   * Returns whether root or this process's user owns the path. Compares numeric ids, since a user's
-   * name would be looked up, maybe in a directory service.
+   * Returns whether root or, on Linux, this process's user owns the path. Compares numeric ids,
+   * since a name would be looked up, maybe in a directory service.
    */
   private static boolean isRootsOrOurs(Path path) throws IOException {
     var owner = Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
@@ -124,9 +124,8 @@ public final class FileWriters {
   }
 
   /**
-   * Returns Windows's hosts file, whose writers are taken to be the administrators: they can
-   * redirect every connection anyway. The names of administrator groups differ with the language of
-   * Windows.
+   * Returns Windows's hosts file. Its writers are taken to be the administrators, since the names
+   * of their groups differ by language, and they can redirect every connection anyway.
    */
   private static Path systemFile() {
     return Path.of(String.valueOf(System.getenv("SystemRoot")), "System32/drivers/etc/hosts");

@@ -9,14 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The mounts that this process sees, as Linux lists them in {@code /proc/self/mountinfo}. */
+/** The mounts of this process, as Linux lists them in {@code /proc/self/mountinfo}. */
 public final class Mounts {
   /**
    * One mount.
    *
    * @param device identifies the file system
-   * @param root the folder of that file system that is mounted
-   * @param point where it is mounted
+   * @param root the folder of that file system that is mounted at {@code point}
    */
   private record Mount(String device, Path root, Path point, boolean isReadOnly) {}
 
@@ -34,10 +33,7 @@ public final class Mounts {
     }
   }
 
-  /**
-   * Reads this process's mounts. There are none on a system without {@code /proc/self/mountinfo},
-   * where only file permissions count.
-   */
+  /** Reads this process's mounts; none on a system without {@code /proc/self/mountinfo}. */
   public static Mounts ofThisProcess() {
     try {
       return new Mounts(SystemFile.text(new File("/proc/self/mountinfo")));
@@ -47,8 +43,8 @@ public final class Mounts {
   }
 
   /**
-   * Decodes a path from the mount table, in which the kernel writes white space and backslashes as
-   * octal escapes, and other bytes as they are.
+   * Decodes a path from the mount table, where the kernel writes white space and backslashes as
+   * octal escapes.
    */
   private static Path path(String field) {
     var bytes =
@@ -65,14 +61,14 @@ public final class Mounts {
   }
 
   /**
-   * Returns the device number of the file system that holds a path without symbolic links; empty if
-   * no mount contains the path.
+   * Returns the device number ({@code major:minor}) of the file system that holds a path; empty if
+   * no mount contains it. The path must have its links resolved.
    */
   public Optional<String> deviceOf(Path real) {
     return mountOf(real).map(Mount::device);
   }
 
-  /** Returns the other paths that lead to the same file through a writable mount. */
+  /** Returns the paths that lead to the same file through a writable mount. */
   List<Path> writableAliasesOf(Path real) {
     var aliases = new ArrayList<Path>();
     var own = mountOf(real).orElseThrow();

@@ -10,12 +10,9 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads a regular file that a setting names: all of it up to a maximum size, or its beginning.
- * Anything else is an {@link UnusableFile}, such as a folder, a file that is too long or
- * unreadable, or a pipe or a device, which can block a reader forever.
- *
- * <p>Somebody could still replace the file with a pipe between the check and the opening, but they
- * could also write anything into it.
+ * Reads a regular file that a setting names, up to a maximum size. Anything else is an {@link
+ * UnusableFile}, above all a pipe or a device, which can block a reader forever. Whoever could swap
+ * in a pipe after the check could also write anything into the file.
  *
  * <p>Uses {@code java.io} and few classes, because it may run in premain.
  */
@@ -23,15 +20,14 @@ public final class NamedFile {
 
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
-  /** The error text for a path with characters that the process's locale cannot encode. */
   public static final String NO_LOCALE =
       "has characters in its path that the locale of this process lacks; set LANG=C.UTF-8";
 
   private NamedFile() {}
 
   /**
-   * Returns whether the JVM can encode a path for the operating system. Without a locale, the path
-   * has to be ASCII.
+   * Returns whether the JVM can encode a path for the operating system. On Linux without a locale,
+   * the path has to be ASCII.
    */
   public static boolean canBeNamed(String path) {
     String encoding = System.getProperty("sun.jnu.encoding", "UTF-8");
@@ -41,8 +37,8 @@ public final class NamedFile {
   }
 
   /**
-   * Reads the whole file as UTF-8, or as UTF-16 if it begins with the byte order mark that
-   * PowerShell and Notepad write. The result has no byte order mark.
+   * Reads the whole file as UTF-8, or as UTF-16 if it begins with that byte order mark, as files
+   * from PowerShell do. The result has no byte order mark.
    *
    * @throws UnusableFile also if the file is not valid text
    */
@@ -88,7 +84,6 @@ public final class NamedFile {
     }
   }
 
-  /** Reads the first bytes of a file of any length, or the whole file if it is shorter. */
   public static byte[] firstBytes(File file, int maxBytes) throws UnusableFile {
     if (usableLength(file) == 0) {
       return new byte[0];

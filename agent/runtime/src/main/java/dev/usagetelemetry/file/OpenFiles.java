@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The files that this process has open. Only Linux lists them, in {@code /proc/self/fd}.
+ * The files that this process has open, which only Linux lists.
  *
- * <p>A setting can name a file of the host by mistake. Writing there would spoil it, and even
- * reading would harm a database: when a process closes any descriptor of a file, Linux releases all
- * locks of that process on it.
+ * <p>A setting can name a file of the host application by mistake. Even reading it would harm a
+ * database: when a process closes any descriptor of a file, Linux releases all its locks on that
+ * file.
  */
 public final class OpenFiles {
 
@@ -18,18 +18,11 @@ public final class OpenFiles {
 
   private static final int STANDARD_STREAMS = 3;
 
-  /**
-   * Linux's open flags {@code O_WRONLY | O_RDWR}, either of which means that a descriptor is open
-   * for writing.
-   */
+  /** Linux's open flags {@code O_WRONLY | O_RDWR}. */
   private static final int WRITABLE = 03;
 
   private OpenFiles() {}
 
-  /**
-   * Returns the link in {@code /proc/self/fd} to the file, pipe or terminal behind a descriptor of
-   * this process.
-   */
   public static File descriptor(int number) {
     return new File(DESCRIPTORS, Integer.toString(number));
   }
@@ -64,9 +57,10 @@ public final class OpenFiles {
   }
 
   /**
-   * Returns whether a path leads to the host's standard input, output or error, directly or through
-   * links such as {@code /dev/stdout}. Scripts read these files. They are empty at first, so their
-   * content does not show whose they are.
+   * Returns whether a path leads to this process's standard input, output or error, also through a
+   * link such as {@code /dev/stdout}; only Linux shows that. The agent must not write to such a
+   * file, since scripts read it, and it is empty at first, so its content does not show whose it
+   * is.
    */
   public static boolean isStandardStream(File file) {
     try {
@@ -78,7 +72,8 @@ public final class OpenFiles {
       }
       return false;
     } catch (IOException unknown) {
-      // If in doubt, treat the file as a standard stream of the host application.
+      // The path cannot be resolved, so assume that it is a standard stream of the host
+      // application.
       return true;
     }
   }

@@ -4,11 +4,10 @@ import java.io.File;
 
 /**
  * Whether a path exists. Absence has to be proven, or the agent would ignore a policy file that it
- * merely has no permission to see.
+ * merely may not see: {@link File#exists} returns false for every failure.
  *
- * <p>{@link File#exists} returns false for every failure, so a path counts as absent only if its
- * nearest existing folder can be listed and lacks the next name. Uses only {@code java.io}, since
- * {@code java.nio.file} in premain would fix the file system provider before the server can.
+ * <p>Uses only {@code java.io}, since {@code java.nio.file} in premain would choose the file system
+ * provider before the server can.
  */
 public enum Presence {
   THERE("exists"),
@@ -17,8 +16,8 @@ public enum Presence {
    */
   NOT_THERE("does not exist"),
   /**
-   * The path or one of its parents is a name that leads to nothing this user can reach: a broken
-   * link, a link into a closed folder, or a file in place of a folder.
+   * The path or one of its parents is a broken link, a link into an inaccessible folder, or a file
+   * in place of a folder.
    */
   LEADS_NOWHERE(
       "is a broken link or one that this user cannot follow,"
@@ -35,15 +34,10 @@ public enum Presence {
     this.words = words;
   }
 
-  /** Returns words that follow the name of the file in an error message. */
   public String description() {
     return words;
   }
 
-  /**
-   * Finds out whether a path exists. A relative path starts at the working directory of the
-   * process.
-   */
   public static Presence of(File path) {
     if (path.exists()) {
       return THERE;

@@ -7,28 +7,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * Checks whether the environment of this process can be read at all.
+ * Checks whether the environment of this process can be read at all; if not, the agent assumes an
+ * opt-out.
  *
  * <p>The JVM decodes it with its default charset (JDK 17) or the platform's (18 and newer). With
- * {@code -Dfile.encoding=UTF-16} on JDK 17 each variable is garbled: the opt-out variable is set,
- * but cannot be found. So it counts as an opt-out if the charset does not preserve ASCII, or if
- * there are variables and none has an ASCII name.
+ * {@code -Dfile.encoding=UTF-16} on JDK 17 each variable is garbled, so an opt-out variable would
+ * not be found.
  *
  * @param entries the raw {@code NAME=value} entries, each after a zero byte; empty if the system
- *     does not show them
+ * does not show them
  */
 public record ProcessEnvironment(Charset charset, Set<String> names, String entries) {
 
   private static final String PROBE = "TELEMETRY_OPTOUT=1";
 
-  /** Returns the environment as it was when the process started. */
   public static ProcessEnvironment ofThisProcess() {
     return new ProcessEnvironment(decodedWith(), System.getenv().keySet(), stored());
   }
 
-  /**
-   * Reads the raw environment on Linux, with a zero byte before each entry; empty on other systems.
-   */
+  /** Reads the raw environment on Linux; empty on other systems. */
   private static String stored() {
     try (var in = new FileInputStream("/proc/self/environ")) {
       return '\0' + new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -60,9 +57,8 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
   }
 
   /**
-   * Checks that environment variables can be looked up by their names.
-   *
-   * @throws IllegalStateException if the JVM has decoded the environment wrongly
+   * Throws an {@code IllegalStateException} if the JVM has decoded the environment so wrongly that
+   * variables cannot be found by name.
    */
   public void requireDecoded() {
     if (!keepsAscii() || !hasAsciiName()) {
@@ -84,8 +80,8 @@ public record ProcessEnvironment(Charset charset, Set<String> names, String entr
   }
 
   /**
-   * Returns whether any variable has an ASCII name, as a shell, a service manager and a container
-   * always set one. An empty environment also passes.
+   * Returns whether any variable has an ASCII name, or there are no variables. Shells, service
+   * managers and containers always set such a name.
    */
   private boolean hasAsciiName() {
     for (var name : names) {

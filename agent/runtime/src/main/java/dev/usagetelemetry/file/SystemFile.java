@@ -20,11 +20,9 @@ public final class SystemFile {
   }
 
   /**
-   * Returns one value of a table in {@code /proc}, which has a line {@code name: value} for each
-   * fact.
+   * Returns the stripped value of a line {@code name: value} in a file below {@code /proc}.
    *
-   * @return without surrounding blanks
-   * @throws IOException if there is no such table, or no such line in it
+   * @throws IOException if there is no such file or line
    */
   public static String value(String table, String name) throws IOException {
     // No streams or lambdas, because this runs while the server starts

@@ -3,8 +3,8 @@ package dev.usagetelemetry.file;
 import java.io.IOException;
 
 /**
- * Thrown for a file that cannot be used. The message says why, in words that follow the name of the
- * file or its setting: {@code is a folder}. It never contains the path.
+ * Thrown for a file that cannot be used. The message says why, such as {@code is a folder}, and
+ * never contains the path.
  */
 public final class UnusableFile extends IOException {
 

@@ -4,8 +4,8 @@ import java.lang.reflect.Field;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the current thread's inheritable thread locals until it is closed. On Java 8, every new
- * thread inherits them from its creator, which also runs the host application's {@code childValue}.
+ * Hides the current thread's inheritable thread locals until it is closed. On Java 8, creating a
+ * thread would otherwise copy them and run the host application's {@code childValue}.
  */
 public final class InheritedLocals implements AutoCloseable {
 

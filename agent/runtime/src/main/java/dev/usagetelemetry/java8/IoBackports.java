@@ -85,8 +85,8 @@ public final class IoBackports {
     private OfByteBuffer() {}
 
     /**
-     * Flips the buffer through the type {@code Buffer}, since Java 8 has no {@code flip} that
-     * returns a {@code ByteBuffer}.
+     * Flips through the type {@code Buffer}, since Java 8 has no {@code flip} that returns a {@code
+     * ByteBuffer}.
      */
     public static ByteBuffer flip(ByteBuffer bytes) {
       Buffer buffer = bytes;

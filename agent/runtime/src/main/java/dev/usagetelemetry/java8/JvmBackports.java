@@ -82,7 +82,7 @@ public final class JvmBackports {
     private OfDuration() {}
 
     @SuppressWarnings(
-        "JavaDurationGetSecondsToToSeconds") // This method is the backport of toSeconds.
+        "JavaDurationGetSecondsToToSeconds") // Cannot call toSeconds: this is its backport.
     public static long toSeconds(Duration duration) {
       return duration.getSeconds();
     }

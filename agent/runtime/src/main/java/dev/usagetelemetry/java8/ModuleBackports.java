@@ -26,7 +26,6 @@ public final class ModuleBackports {
 
   private static final Set<String> OPENED = Collections.synchronizedSet(new HashSet<>());
 
-  /** Replaces {@link InaccessibleObjectException}, which Java 8 lacks. */
   @Backport(of = InaccessibleObjectException.class, as = Closed.class)
   public static final class Closed extends RuntimeException {}
 

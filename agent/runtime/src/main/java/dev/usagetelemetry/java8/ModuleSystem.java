@@ -27,7 +27,6 @@ interface ModuleSystem {
 
   void open(Instrumentation instrumentation, Object module, Set<String> packages);
 
-  /** Returns a lookup with which to {@link #define} a class in the package of the given type. */
   MethodHandles.Lookup lookupIn(Class<?> type, MethodHandles.Lookup caller)
       throws IllegalAccessException;
 

@@ -14,7 +14,7 @@ public abstract class RecordBase {
 
   protected RecordBase() {}
 
-  /** Returns the values of the record's components. The build generates this method. */
+  /** The build generates this method for each record. */
   protected abstract Object[] recordComponents();
 
   public static boolean equalsOf(RecordBase one, @Nullable Object other) {

@@ -24,7 +24,7 @@ public final class TextBackports {
   public static final class OfString {
     private OfString() {}
 
-    @SuppressWarnings("AnnotateFormatMethod") // Only the build generates calls of this method.
+    @SuppressWarnings("AnnotateFormatMethod") // No source code calls this method.
     public static String formatted(String format, Object[] arguments) {
       return String.format(format, arguments);
     }
@@ -107,7 +107,7 @@ public final class TextBackports {
   public static final class OfHexFormat {
     private OfHexFormat() {}
 
-    /** Returns a dummy instance: only the default hex format is supported, which needs no state. */
+    /** Returns a dummy instance, since only the default hex format is supported. */
     public static Object of() {
       return OfHexFormat.class;
     }

@@ -19,15 +19,13 @@ import tools.jackson.core.json.JsonFactory;
  * One line of the ledger file: a message, its outcome, or both. A message that is sent gets a line
  * before and a line after, with the same id, so that a JVM that dies in between leaves a trace.
  *
- * @param time when the line was written, to the second
- * @param id the random id of the message
+ * @param time when the line was written; stored to the second
  * @param profile the id of the message's profile
  * @param message compact JSON; null on a line with only the outcome
- * @param leftOut the reason for each part that could not be read; usually empty
- * @param outcome the outcome in words; null on the line that is written before sending
- * @param evidence why the message was or was not sent; null on a line with only the outcome
- * @param notices the notices that have been logged, recorded once for each start of the server;
- *     usually empty
+ * @param leftOut the reason for each part of the message that could not be read
+ * @param outcome null on the line that is written before sending
+ * @param evidence null on a line with only the outcome
+ * @param notices the notices (such as advisories) that were logged, recorded once per server start
  */
 public record Entry(
     Instant time,
@@ -57,11 +55,11 @@ public record Entry(
   /**
    * Why a message was allowed to be sent, or why it was not.
    *
-   * @param consent the decision in words, with the variable or setting that decided
-   * @param fields the name of the message's set of fields
-   * @param endpoint where the message was sent; empty if it was not
-   * @param optOuts the environment variables that opt out of the message, the disclosed variable
-   *     first; a machine that sends the message later checks them
+   * @param consent the decision in words
+   * @param fields the name (a hash) of the message's set of fields
+   * @param endpoint where the message may be sent; empty if it may not
+   * @param optOuts the names of the opt-out variables, first the one that operators are told to
+   * use; a machine that sends the message later checks them
    */
   public record Evidence(String consent, String fields, String endpoint, List<String> optOuts) {
     public Evidence {
@@ -79,10 +77,9 @@ public record Entry(
   public static final String NO_PREVIOUS_HASH = "0".repeat(64);
 
   /**
-   * Formats this entry as a JSON line without its line end: the number, the entry and, last, the
-   * hash of the previous line.
+   * Formats this entry as a JSON line without its line end.
    *
-   * @param number the number of the line, from 1
+   * @param number the entry's number in the ledger, from 1
    * @param before the {@link #hash} of the previous line
    */
   String line(long number, String before) {

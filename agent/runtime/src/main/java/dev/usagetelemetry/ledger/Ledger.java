@@ -16,13 +16,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Appends each message to a file, for people who have to account for what was sent. Every line has
- * its number and the hash of the line before it, so changing, removing or inserting a line breaks
- * the chain. The chain has no secret key, so only a hash noted elsewhere ({@code --last}) shows
- * that its end was cut off or the whole file rewritten.
+ * Appends each message to a file, for people who have to account for what was sent. Every entry has
+ * its number and the hash of the previous line, so an edit breaks the chain. The chain has no
+ * secret key, so only a hash noted elsewhere ({@code --last}) reveals a cut-off end or a rewritten
+ * file.
  *
- * <p>Several JVMs may share one file, under a lock. The chain continues after a line that a power
- * loss has cut short. A file that is not a ledger is never written, renamed or deleted.
+ * <p>Several JVMs may share one file, under a lock. A file that is not a ledger is never written,
+ * renamed or deleted.
  */
 public final class Ledger {
 
@@ -32,8 +32,8 @@ public final class Ledger {
   private final Duration timeout;
 
   /**
-   * Whether this object has already written an entry, which proves that the file is a ledger and
-   * not a file of the host application.
+   * Whether this object has written an entry, which proves that the file is not the host
+   * application's.
    */
   private boolean hasWritten;
 
@@ -50,10 +50,9 @@ public final class Ledger {
   /**
    * Appends an entry, and returns when it is on disk.
    *
-   * @throws NotALedger if the file holds something else, or if the host uses it, for example as its
-   *     standard output
-   * @throws IOException if it could not be written, or another writer holds the lock for too long;
-   *     then the file has no part of the entry
+   * @throws NotALedger if the file holds something else, or the host application uses it
+   * @throws IOException if the write fails or the lock times out; the file then has no part of the
+   * entry
    */
   public void append(Entry entry) throws IOException {
     try {
@@ -64,8 +63,8 @@ public final class Ledger {
   }
 
   /**
-   * Returns whether the newest ledger file with entries contains this notice (a logged line, such
-   * as about an advisory); false if the file cannot be read.
+   * Returns whether the newest ledger file with entries contains this notice (such as an advisory's
+   * log line); false if it cannot be read.
    */
   boolean has(String notice) {
     var quoted = Entry.quoted(notice);

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The files of a ledger: the current file, and the rotated older files next to it, of which {@code
- * FILE.1} is the newest. Each file continues with the hash of the last line of the previous file.
+ * The files of a ledger: the current file and the rotated ones, of which {@code FILE.1} is the
+ * newest. The hash chain continues across them.
  */
 public final class LedgerFiles {
 
@@ -35,8 +35,7 @@ public final class LedgerFiles {
   private final long rotationBytes;
 
   /**
-   * Resolves a symbolic link first, since a rotation would otherwise rename the link and create the
-   * next file beside it.
+   * Resolves a symbolic link first, since a rotation would otherwise rename the link.
    *
    * @param file the current ledger file
    * @param rotationBytes the length at which a new file begins
@@ -62,7 +61,7 @@ public final class LedgerFiles {
     this(file, ROTATION_BYTES);
   }
 
-  /** Returns all existing files, the oldest first, whatever they contain. */
+  /** Returns the ledger's existing files, the oldest first. */
   public List<Path> oldestFirst() {
     var files = new ArrayList<Path>();
     for (var age = KEPT; age > 0; age--) {
@@ -78,10 +77,9 @@ public final class LedgerFiles {
 
   /**
    * Reads all lines of all files, the oldest first. After a failure, as when a server writes at the
-   * same time, it tries again for about a fifth of a second.
+   * same time, it retries for about 0.2 seconds.
    *
-   * @throws UnusableFile if a file is not a regular file, is too long for a ledger or cannot be
-   *     read
+   * @throws UnusableFile if a file is not regular, too long or unreadable
    */
   public List<LedgerLine> lines() throws UnusableFile {
     for (var tries = 1; ; tries++) {
@@ -110,9 +108,8 @@ public final class LedgerFiles {
   }
 
   /**
-   * Returns whether rotation may have deleted older files, which is possible only if the oldest
-   * file that is kept exists and is full. If this is false and the first entry is not number 1,
-   * somebody else has removed the beginning.
+   * Returns whether rotation may have deleted older files: the oldest file that is kept ({@code
+   * FILE.9}) exists and is full. Otherwise the ledger must begin with entry 1.
    */
   public boolean mayHaveLostOlder() throws IOException {
     return isThere(older(KEPT)) && Files.size(older(KEPT)) >= rotationBytes;
@@ -138,9 +135,9 @@ public final class LedgerFiles {
   }
 
   /**
-   * Reads the lines of a ledger file, and refuses any other file. A ledger ends with an entry,
-   * perhaps followed by lines that were cut short. Other files begin with a brace too, so a file
-   * without a complete entry has to begin like an entry.
+   * Reads the lines of a ledger file, and throws {@link NotALedger} for any other file. A ledger
+   * ends with an entry, perhaps followed by truncated lines. A file without an entry must be empty
+   * or hold only the start of one, since other files begin with a brace too.
    */
   private static List<LedgerLine> ownLines(Path file) throws IOException {
     if (file.toFile().length() > MAX_FILE_BYTES) {

@@ -13,12 +13,10 @@ import java.util.regex.Pattern;
 /**
  * A line of a ledger file, as it was read.
  *
- * @param kind the form of the line
- * @param number the number of the entry, from 1; 0 if this is not an entry
- * @param previousHash the hash of the previous line, as the entry states it; empty if this is not
- *     an entry
- * @param hash the hash of this line
- * @param text the text of this line, with bytes that are not UTF-8 replaced
+ * @param number the number of the entry, from 1; 0 for a truncated or foreign line
+ * @param previousHash the hash of the previous line, as the entry states it; empty for a truncated
+ * or foreign line
+ * @param text the line, with bytes that are not UTF-8 replaced
  * @param isClosed whether it has a line end, which only the last line of a file may lack
  */
 public record LedgerLine(
@@ -107,8 +105,8 @@ public record LedgerLine(
     var written = withoutZeros(all);
     return !all.isEmpty()
         && (written.startsWith(ENTRY_PREFIX) || ENTRY_PREFIX.startsWith(written))
-        // An entry has no raw control characters, since JSON escapes them. Somebody else wrote such
-        // a line, or gave it a Windows line end.
+        // Reject raw control characters, since JSON escapes them: somebody else wrote such a line,
+        // or gave it a Windows line end.
         && written.chars().noneMatch(character -> character < ' ');
   }
 
@@ -127,9 +125,8 @@ public record LedgerLine(
   }
 
   /**
-   * Reclassifies a truncated line as {@code FOREIGN} (not written by the agent) unless it begins
-   * like the entry that follows it. After a power loss or a full disk has cut a line short, the
-   * next entry reuses its number.
+   * Reclassifies a truncated line as {@code FOREIGN} (not written by the agent) unless it can be
+   * the start of an entry with the next number. The entry after a truncated line reuses its number.
    */
   static void markForeignLines(List<LedgerLine> lines) {
     var next = 1 + lines.stream().mapToLong(LedgerLine::number).max().orElse(0);

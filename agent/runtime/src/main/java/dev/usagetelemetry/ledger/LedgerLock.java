@@ -24,13 +24,11 @@ final class LedgerLock {
   private LedgerLock() {}
 
   /**
-   * Takes the lock, or waits until it is free.
+   * Takes the lock, waiting until it is free. A writer holds it only for one line.
    *
    * @param file the lock file, created if it does not exist
-   * @param timeout how long to wait; a writer holds the lock for as long as the disk needs for one
-   *     line
    * @return a handle that releases the lock when it is closed
-   * @throws IOException if another writer holds the lock for longer
+   * @throws IOException if the lock is still held after the timeout
    */
   static Closeable take(Path file, Duration timeout) throws IOException {
     if (Presence.of(file.toFile()) != Presence.NOT_THERE) {

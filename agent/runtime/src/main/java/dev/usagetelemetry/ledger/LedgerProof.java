@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of a check that the lines of a ledger are complete and unchanged.
+ * The result of a check that the lines of a ledger are complete and unchanged. The check stops at
+ * the first problem.
  *
  * @param lines how many lines there are
- * @param first number of the first entry; more than 1 when older files have been rotated away
- * @param last hash of the last line, to compare with one that you noted elsewhere
- * @param cutShort which lines, from 1, were cut short while they were written; the chain continues
- *     after them
- * @param problem what is wrong, in one line; empty if nothing is wrong
+ * @param first the number of the first entry; more than 1 after rotation has deleted files, 0 if
+ * none was found
+ * @param last the hash of the last line that was followed, to compare with a hash noted elsewhere
+ * @param cutShort the positions, from 1, of truncated lines; the chain continues after them
+ * @param problem what is wrong; empty if nothing is
  */
 public record LedgerProof(
     int lines, long first, String last, List<Integer> cutShort, String problem) {
@@ -24,8 +25,7 @@ public record LedgerProof(
   /**
    * Verifies the hash chain of a ledger's lines.
    *
-   * @param mayHaveLostOlder whether rotation may have deleted the first entries; see {@link
-   *     LedgerFiles#mayHaveLostOlder}
+   * @param mayHaveLostOlder whether rotation may have deleted the first entries
    */
   public static LedgerProof of(List<LedgerLine> lines, boolean mayHaveLostOlder) {
     var chain = new Chain(mayHaveLostOlder);

@@ -20,9 +20,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records every message of one server in a ledger file. If a message cannot be recorded, {@link
- * #ended} throws, once its outcome is known. If the file is not a ledger, it throws only the first
- * time and records nothing more. Not thread-safe.
+ * Records every message of one server in a ledger file. A failure to record is thrown from {@link
+ * #ended}, once the message's outcome is known. If the file is not a ledger, that is thrown once,
+ * and nothing more is recorded. Not thread-safe.
  */
 public final class LedgerRecorder implements CycleListener {
 
@@ -38,7 +38,7 @@ public final class LedgerRecorder implements CycleListener {
    * Creates the recorder for one server.
    *
    * @param profile the id of the server's profile
-   * @param evidence gives the reasons for a consent decision, to be stored with the message
+   * @param evidence describes a consent decision for the ledger
    */
   public LedgerRecorder(
       Ledger ledger, String profile, Function<Consent, Evidence> evidence, Clock clock) {

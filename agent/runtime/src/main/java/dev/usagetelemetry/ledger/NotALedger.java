@@ -2,7 +2,10 @@ package dev.usagetelemetry.ledger;
 
 import java.io.IOException;
 
-/** Thrown if the file named as the ledger contains something else. The file is left alone. */
+/**
+ * Thrown if the file named as the ledger contains something else, or the host application uses it.
+ * The file is left alone.
+ */
 public final class NotALedger extends IOException {
 
   private static final long serialVersionUID = 1L;

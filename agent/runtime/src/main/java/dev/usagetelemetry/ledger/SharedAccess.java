@@ -12,9 +12,9 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashSet;
 
 /**
- * Gives the files that the agent creates beside a ledger the group and permissions that the
- * operator has given to the ledger. With this process's defaults, another user could not write to
- * these files, or could read what the operator has protected.
+ * Gives the files that the agent creates beside a ledger the ledger's group and permissions. With
+ * this process's defaults, another user might be unable to write them, or able to read what the
+ * operator has protected.
  */
 final class SharedAccess {
 

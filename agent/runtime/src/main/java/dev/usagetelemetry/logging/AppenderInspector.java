@@ -5,9 +5,8 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a log event through the appenders of Logback or Log4j 1, to find out whether a person can
- * read it. The event goes to the appenders of its logger and of each parent logger, until a logger
- * is not additive.
+ * Follows a log event through the appenders of Logback or Log4j 1, including those of parent
+ * loggers, to find out whether a person can read it.
  */
 abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspector {
 
@@ -16,10 +15,8 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   private final String appenders;
 
   /**
-   * Creates the inspector.
-   *
-   * @param isAdditive the name of the logger's method that says whether it is additive
-   * @param appenders the name of the method that lists the appenders
+   * Takes the names of two methods to call by reflection: the one that says whether a logger is
+   * additive, and the one that lists appenders.
    */
   AppenderInspector(Object logger, String isAdditive, String appenders) {
     this.logger = logger;
@@ -28,16 +25,20 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   }
 
   /**
-   * Returns whether the logger's level and the framework's global filters let the event through.
+   * Returns {@code UNHINDERED} if the logger's level and the global filters let the event through,
+   * {@code NOBODY} if not, and {@code UNKNOWN} for an unknown filter.
    */
   abstract Reach ofLogger(Object logger) throws ReflectiveOperationException;
 
-  /** Returns whether an appender's state, threshold and filters let the event through. */
+  /**
+   * Returns {@code UNHINDERED} if an appender is active and its threshold and filters let the event
+   * through, {@code NOBODY} if not, and {@code UNKNOWN} for an unknown filter.
+   */
   abstract Reach ofFilters(Object appender) throws ReflectiveOperationException;
 
   /**
-   * Returns whether a person can read the log event after an appender has written or forwarded it,
-   * and where (log file or console).
+   * Returns whether and where a person can read the event once this appender has written or
+   * forwarded it.
    */
   abstract Reach ofOutput(Object appender) throws ReflectiveOperationException;
 
@@ -52,8 +53,8 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   }
 
   /**
-   * Returns whether a person could read the event in a log file or on a console, through any
-   * appender attached to this logger or appender. The best result counts.
+   * Returns whether and where a person can read the event through any appender that is attached to
+   * this logger or appender.
    */
   final Reach ofAttached(Object attachable) throws ReflectiveOperationException {
     var attached = Reflected.call(attachable, appenders);

@@ -6,18 +6,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes each text on a new, short-lived thread. Logging frameworks leave thread locals behind:
- * Log4j's held the server's class loader for as long as the agent's long-lived thread lived. And a
- * log can block, on a pipe that nobody reads or on an appender's lock. After the timeout the text
- * counts as not written, and nothing more is written until the thread is free again.
+ * Writes each text on a new, short-lived thread, since logging frameworks leave thread locals
+ * behind (Log4j's held the server's class loader) and can block on a pipe or a lock. After the
+ * timeout the text counts as not written, and nothing more is written until that thread ends.
  */
 public final class BriefThreadLog implements Output {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * The name of the writing thread. It has 15 characters, since many logs show it in each line and
-   * Spring Boot shows only that many.
+   * The name has 15 characters, since Spring Boot's log shows only that many of a thread's name.
    */
   private static final String THREAD_NAME = "usage-telemetry";
 
@@ -25,7 +23,6 @@ public final class BriefThreadLog implements Output {
   private final Duration timeout;
   private @Nullable Thread stuck;
 
-  /** Wraps a log with a timeout of ten seconds per text. */
   public BriefThreadLog(Output log) {
     this(log, TIMEOUT);
   }

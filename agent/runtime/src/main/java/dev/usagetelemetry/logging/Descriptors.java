@@ -9,8 +9,7 @@ import java.nio.file.Files;
 
 /**
  * Finds out whether anybody can read what is written to a file descriptor of this process. Only
- * Linux names the file behind a descriptor; elsewhere, {@link NullDevice} has to rule out that the
- * output is discarded.
+ * Linux names the file behind it; elsewhere, {@link NullDevice} is used.
  */
 final class Descriptors {
 
@@ -40,8 +39,8 @@ final class Descriptors {
   }
 
   /**
-   * Returns whether a person can read what is written to a log file that the host application has
-   * open: nobody if it is deleted or a null device; unknown if that cannot be found out.
+   * Returns whether and where a person can read what is written to an open log file. On Linux, a
+   * deleted file or a null device yields {@code NOBODY}.
    */
   static Reach ofFile(FileDescriptor descriptor, int number) {
     if (!OpenFiles.isSupported()) {
@@ -52,8 +51,8 @@ final class Descriptors {
   }
 
   /**
-   * Classifies a log file: {@code CONSOLE} if standard output or standard error leads to the same
-   * file, {@code UNKNOWN} if its disk is full, and otherwise {@code LOG}.
+   * Classifies a log file: {@code UNKNOWN} if its disk is full, else {@code CONSOLE} if standard
+   * output or standard error leads to the same file, else {@code LOG}.
    */
   static Reach ofReadableFile(File file) {
     // On a full disk the text may be lost, since logging frameworks hide failed writes.
@@ -78,9 +77,9 @@ final class Descriptors {
 
   /**
    * Returns whether somebody can read a standard stream on Linux: it is writable, was inherited,
-   * and leads neither to a deleted file nor to a device such as {@code /dev/null}. If it was closed
-   * at the start, the JVM has reused its number: for the JDK's classes, opened read-only, or a
-   * garbage collector log, opened with close-on-exec.
+   * and leads neither to a deleted file nor to a device such as {@code /dev/null}. The flags reveal
+   * a stream that was closed at the start and whose number the JVM has reused, for the JDK's
+   * classes (read-only) or a garbage collector log (close-on-exec).
    */
   static boolean hasReader(int number) {
     try {
@@ -100,7 +99,7 @@ final class Descriptors {
    */
   private static boolean isNowhere(File link) {
     try {
-      // Linux marks the old name of a deleted file.
+      // Linux appends " (deleted)" to the link's target if the file was deleted.
       if (Files.readSymbolicLink(link.toPath()).toString().endsWith(" (deleted)")) {
         return true;
       } else if (!link.isFile()

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether a text survives a log layout. There are too many ways for a layout to cut, replace
- * or omit a text to read them from its pattern, so the agent lets the layout format the text and
- * searches the result. HBase's stock pattern, for example, keeps only the last 1,000 characters.
+ * Checks whether a text survives a log layout, by formatting it and searching the result. A pattern
+ * has too many ways to cut a text to analyze it: HBase's, for example, keeps only the last 1,000
+ * characters.
  */
 final class FormattedText {
 
@@ -19,9 +19,9 @@ final class FormattedText {
   private FormattedText() {}
 
   /**
-   * Returns {@code UNHINDERED} if a log layout's output bytes contain the whole text, {@code
-   * NOBODY} if they are null, else {@code UNKNOWN}. Works for any charset that writes ASCII as
-   * ASCII, with or without zero bytes between.
+   * Returns {@code UNHINDERED} if a log layout's output contains the whole text, {@code NOBODY} if
+   * it is null, else {@code UNKNOWN}. The charset must write ASCII as ASCII, with or without zero
+   * bytes between.
    */
   static Reach holds(byte @Nullable [] formatted, String text) {
     return formatted == null
@@ -31,7 +31,7 @@ final class FormattedText {
 
   /**
    * Returns {@code UNHINDERED} if a log layout's output contains the whole text, plain or escaped
-   * for JSON or XML; else {@code UNKNOWN}.
+   * for JSON or XML; else {@code UNKNOWN}. White space and non-ASCII characters are ignored.
    */
   static Reach holds(String formatted, String text) {
     var wanted = visible(text);
@@ -43,8 +43,8 @@ final class FormattedText {
   }
 
   /**
-   * Keeps only the visible ASCII characters of a text, without those that layouts use as
-   * substitutes, since layouts indent and join lines as they like.
+   * Keeps only the visible ASCII characters other than the {@link #SUBSTITUTES}, since layouts
+   * indent and join lines as they like.
    */
   private static String visible(String text) {
     var kept = new StringBuilder(text.length());

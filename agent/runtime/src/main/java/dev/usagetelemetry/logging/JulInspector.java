@@ -9,15 +9,14 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a log record through the handlers of {@code java.util.logging}, or of a log manager that
- * replaces its internals, to find out whether a person can read it. The record goes to the handlers
- * of its logger and of each parent, until a logger does not use its parent's handlers.
+ * Follows a log record through the handlers of {@code java.util.logging} or of a replacement log
+ * manager, including those of parent loggers, to find out whether a person can read it.
  */
 final class JulInspector {
 
   /**
-   * Filters that have no side effects and are deterministic, so that the agent can safely call them
-   * with a trial record.
+   * Deterministic filters without side effects, which the agent can safely call with a trial
+   * record.
    */
   private static final List<String> KNOWN_FILTERS =
       List.of(
@@ -46,9 +45,8 @@ final class JulInspector {
   }
 
   /**
-   * Returns whether and where a person could read a text that this {@code java.util.logging} logger
-   * gets at INFO. The logger is an {@code Object}, since the caller must load in a JVM without that
-   * module.
+   * Returns whether and where a person can read a text that this {@code java.util.logging} logger
+   * gets at INFO. It is an {@code Object}, since the caller must load without that module.
    */
   static Reach of(Object logger, String text, LogInspector bridges)
       throws ReflectiveOperationException {
@@ -91,9 +89,8 @@ final class JulInspector {
   }
 
   /**
-   * Returns whether and where a person could read the log record through any of these handlers.
-   * Searches from the end and stops at a console, which is the best result and which configurations
-   * usually name last.
+   * Returns whether and where a person can read the record through any of these handlers. Searches
+   * from the end, since configurations usually name the console, the best result, last.
    */
   private Reach best(Handler @Nullable [] handlers) {
     if (handlers == null) {
@@ -140,8 +137,8 @@ final class JulInspector {
   }
 
   /**
-   * Returns {@code stream} (whether a person can read the handler's output), lowered to unknown if
-   * the handler's formatter does not keep the whole log text.
+   * Returns {@code stream} (where the handler's output can be read), lowered to {@code UNKNOWN} if
+   * its formatter loses part of the text.
    */
   private Reach formatted(Handler handler, Reach stream) {
     var formatter = handler.getFormatter();

@@ -7,7 +7,6 @@ import java.util.logging.Logger;
 /**
  * A call that writes one {@code java.util.logging} record at INFO.
  *
- * @param logger a logger of the JDK, or of a log manager that replaces its internals
  * @param record a record without parameters, so that its text is not treated as a template
  */
 record JulLine(Logger logger, LogRecord record) implements LogCall {

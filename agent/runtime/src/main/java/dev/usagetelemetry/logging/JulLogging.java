@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Writes through {@code java.util.logging}. Calls it directly and not by reflection, for which JDK
  * 18 and newer generate classes at each start (contributing/decisions/0012).
  *
- * <p>The JVM links a call only when it first gets there. That is after the check that the server
- * has created its LogManager, and never in a trimmed JVM without this module.
+ * <p>This is safe in a JVM without that module: calls are linked lazily, and are reached only if
+ * the server has created its LogManager.
  */
 final class JulLogging implements LogRoute {
 

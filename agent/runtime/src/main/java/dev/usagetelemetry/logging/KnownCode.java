@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Distinguishes the classes of known logging frameworks, whose behavior the agent understands, from
- * anybody else's classes.
+ * Distinguishes the classes of logging frameworks that the agent understands from all other
+ * classes.
  */
 final class KnownCode {
 
   /**
-   * The packages and single classes of the known logging frameworks. A server may have relocated
-   * them by putting a prefix before these names.
+   * The packages and classes of the known logging frameworks. A server may have relocated them
+   * under a prefix.
    */
   private static final List<String> FRAMEWORKS =
       List.of(
@@ -91,9 +91,9 @@ final class KnownCode {
   }
 
   /**
-   * Returns whether only a known framework's code handles the texts that an object gets. That is
-   * true of a server's subclass that just configures an appender, but a subclass that overrides a
-   * writing method may drop anything.
+   * Returns whether only the JDK's or a known logging framework's code handles the texts that an
+   * object gets. False if any other class in its hierarchy declares a writing method, which may
+   * drop anything.
    */
   static boolean writesAsItsFramework(Object object) {
     for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {

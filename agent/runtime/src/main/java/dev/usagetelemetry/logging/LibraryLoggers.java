@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether a person can read a text that is given to a logger of Logback, Log4j, SLF4J,
- * Jetty or a façade. A server that logs through the JDK never loads this class.
+ * Jetty or a façade. A server that uses only the JDK's logging never loads this class.
  */
 final class LibraryLoggers {
 
@@ -36,8 +36,8 @@ final class LibraryLoggers {
   }
 
   /**
-   * Returns whether a person can read the one output stream of SLF4J's simple logger, which has
-   * neither filters nor a layout.
+   * Returns whether and where a person can read the output of SLF4J's simple logger, which has no
+   * filters or layout.
    */
   private static Reach ofSimple(Object logger) throws ReflectiveOperationException {
     var choice = Reflected.field(Reflected.field(logger, "CONFIG_PARAMS"), "outputChoice");
@@ -88,8 +88,8 @@ final class LibraryLoggers {
   }
 
   /**
-   * Returns whether a type is a logger, judging by its name, which ends in {@code Logger} or {@code
-   * Log} in every framework and façade.
+   * Returns whether a type's name ends in {@code Logger} or {@code Log}, as that of every
+   * framework's logger does.
    */
   private static boolean isLogger(Class<?> type) {
     return type.getSimpleName().endsWith("Logger") || type.getSimpleName().endsWith("Log");

@@ -3,15 +3,11 @@ package dev.usagetelemetry.logging;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out whether a person can read a text that is logged through Log4j 1 or reload4j, whose
- * appenders have a threshold and a chain of filters.
- */
+/** Finds out whether a person can read a text that is logged through Log4j 1 or reload4j. */
 final class Log4j1Inspector extends AppenderInspector {
 
   /**
-   * Filters that have no side effects and are deterministic, so that the agent can safely call them
-   * with a trial event.
+   * Deterministic filters without side effects, which the agent can safely call with a trial event.
    */
   private static final List<String> KNOWN_FILTERS =
       List.of(

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class Log4j2Event {
 
   /**
-   * Filters that have no side effects and are deterministic, so that the agent can safely call them
-   * with a trial event.
+   * Deterministic filters without side effects, which the agent can safely call with a trial event.
    */
   private static final List<String> KNOWN_FILTERS =
       List.of(
@@ -75,9 +74,8 @@ final class Log4j2Event {
   }
 
   /**
-   * Returns the prefix before {@code core.Logger} in the name of the logger's class or of a
-   * superclass. That is {@code org.apache.logging.log4j.} unless a server has relocated its copy of
-   * Log4j.
+   * Returns Log4j's package prefix, taken from the logger's class: {@code
+   * org.apache.logging.log4j.} unless a server has relocated its copy.
    */
   private static String packageOf(Object logger) throws ClassNotFoundException {
     for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
@@ -89,8 +87,8 @@ final class Log4j2Event {
   }
 
   /**
-   * Returns whether the logger's level and the context-wide filters let the text through. Log4j
-   * calls these filters before it creates an event.
+   * Returns {@code UNHINDERED} if the logger's level and the context-wide filters let the text
+   * through, {@code NOBODY} if not, and {@code UNKNOWN} for an unknown filter.
    */
   Reach ofLogger() throws ReflectiveOperationException {
     for (var filter : filtersOf(configuration)) {
@@ -106,8 +104,8 @@ final class Log4j2Event {
   }
 
   /**
-   * Returns whether the filters of a logger configuration, an appender or an appender reference let
-   * the event through.
+   * Returns {@code UNHINDERED} if an object's filters let the event through, {@code NOBODY} if they
+   * deny it, and {@code UNKNOWN} for an unknown filter.
    */
   Reach ofFilter(Object filterable) throws ReflectiveOperationException {
     for (var filter : filtersOf(filterable)) {
@@ -133,7 +131,10 @@ final class Log4j2Event {
         : List.of(filter);
   }
 
-  /** Returns whether the level and the filter of one appender reference let the event through. */
+  /**
+   * Checks the event against the level and the filter of one appender reference; {@code NOBODY} if
+   * either drops it.
+   */
   Reach ofUse(Object use) throws ReflectiveOperationException {
     var threshold = Reflected.fieldOrNull(use, "level");
     return threshold == null
@@ -142,7 +143,10 @@ final class Log4j2Event {
         : Reach.NOBODY;
   }
 
-  /** Returns whether a layout keeps the whole text when it formats the event. */
+  /**
+   * Returns {@code UNHINDERED} if a layout keeps the whole text of the event, and {@code UNKNOWN}
+   * if it loses a part.
+   */
   Reach ofLayout(Object layout) throws ReflectiveOperationException {
     return FormattedText.holds((byte[]) Reflected.call(layout, "toByteArray", event), text);
   }

@@ -5,13 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a log event through the appenders of Log4j 2, to find out whether a person can read it.
- * The event goes to the appenders of its logger's configuration and of each parent, until a
- * configuration is not additive. Each configuration and each appender can have filters, and each
- * reference to an appender its own level and filter.
+ * Follows a log event through the filters and appenders of Log4j 2, including those of parent
+ * configurations, to find out whether a person can read it.
  *
- * <p>This class reads these references from Log4j's private fields, since the public list lacks the
- * appenders that a program has added.
+ * <p>Reads the appender references from private fields, since the public list lacks the appenders
+ * that a program has added.
  */
 final class Log4j2Inspector {
 
@@ -111,9 +109,9 @@ final class Log4j2Inspector {
   }
 
   /**
-   * Returns whether a person can read the log event behind a routing appender, which takes the
-   * route for the event's key or else the default route. Unknown if it uses a script or rewrites
-   * events, or until the route has created its appender.
+   * Returns whether and where a person can read the event behind a routing appender; {@code
+   * UNKNOWN} if it uses a script or rewrites events, or the event's route has not created its
+   * appender yet.
    */
   private Reach ofRouting(Object routing) throws ReflectiveOperationException {
     var routes = Reflected.get(routing, "getRoutes");

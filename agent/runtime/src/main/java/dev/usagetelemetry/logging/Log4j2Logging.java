@@ -4,11 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes through Log4j 2. The usual {@code LogManager.getLogger} picks the logger context by the
- * caller's class loader. The agent's loader is isolated, so Log4j would create a second context,
- * read the configuration again and reopen, even truncate, the server's files. So this class uses
- * the existing context of the server's loader and never creates a context ({@code
- * LoggerContextFactory.hasContext}, Log4j 2.13 and newer; older versions are left alone).
+ * Writes through the existing Log4j 2 logger context of the server's class loader. With the usual
+ * {@code LogManager.getLogger}, Log4j would create a second context for the agent's isolated
+ * loader, and reopen or even truncate the server's files. Needs {@code
+ * LoggerContextFactory.hasContext} (Log4j 2.13); older versions are left alone.
  */
 final class Log4j2Logging implements LogRoute {
 
@@ -28,8 +27,8 @@ final class Log4j2Logging implements LogRoute {
   }
 
   /**
-   * Returns the call that writes through the Log4j 2 which another framework, such as SLF4J, is
-   * bound to.
+   * Returns the call that writes through the Log4j 2 behind an SLF4J binding; null if the server
+   * has no logger context there.
    */
   static @Nullable LogCall lineForBinding(Class<?> binding, ServerClasses classes, String text)
       throws ReflectiveOperationException {
@@ -59,7 +58,10 @@ final class Log4j2Logging implements LogRoute {
         logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
   }
 
-  /** Returns the nearest class loader, from the server's upwards, that has a started context. */
+  /**
+   * Returns the server's class loader or its nearest parent that has a started Log4j logger
+   * context; null if none has.
+   */
   private static @Nullable ClassLoader ownerOfContext(Class<?> logManager, ServerClasses classes)
       throws ReflectiveOperationException {
     Object factory = logManager.getMethod("getFactory").invoke(null);

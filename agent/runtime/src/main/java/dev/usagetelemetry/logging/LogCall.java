@@ -9,14 +9,17 @@ public interface LogCall {
   Object logger();
 
   /**
-   * Returns whether the profile names this logger, so that its class is trusted to pass texts on
-   * even if it is the server's own.
+   * Returns whether the server's profile names this logger. The agent then trusts it to pass texts
+   * on, even if it is of no known framework.
    */
   default boolean isNamedByProfile() {
     return false;
   }
 
-  /** Returns false if the logger's level is above INFO, so that the text would be dropped. */
+  /**
+   * Returns false if the logger's level is known to be above INFO, so that the text would be
+   * dropped.
+   */
   default boolean isEnabled() {
     return true;
   }
@@ -27,7 +30,7 @@ public interface LogCall {
    */
   boolean write() throws ReflectiveOperationException;
 
-  /** A call that writes nothing, for a logger whose level hides INFO. */
+  /** A call that writes nothing, since the logger hides INFO. */
   record Disabled(Object logger) implements LogCall {
     @Override
     public boolean isEnabled() {
@@ -40,11 +43,7 @@ public interface LogCall {
     }
   }
 
-  /**
-   * A call of a known logging framework's method, by reflection.
-   *
-   * @param arguments the method's arguments, including the text
-   */
+  /** A reflective call of a logger's method, with the text among its arguments. */
   record Through(Object logger, Method method, List<Object> arguments) implements LogCall {
     @Override
     public boolean write() throws ReflectiveOperationException {

@@ -1,19 +1,17 @@
 package dev.usagetelemetry.logging;
 
 /**
- * Finds out from a logging framework's configuration whether a text at INFO gets to where a person
- * can read it.
+ * Finds out from a logging framework's configuration whether a person can read a text at INFO.
  *
- * <p>An enabled logger proves nothing. So the agent follows the text as the framework would, and it
- * counts as shown only if one output, with every level, filter and layout in front of it, writes
- * all of it. Whatever is not understood on the way makes that way {@link Reach#UNKNOWN}
- * (contributing/decisions/0013). Each framework has its own inspector.
+ * <p>An enabled logger proves nothing, so the text counts as shown only if one output, with every
+ * level, filter and layout before it, writes all of it. An output behind anything that the agent
+ * does not understand counts as {@link Reach#UNKNOWN} (contributing/decisions/0013).
  */
 final class LogInspector {
 
   /**
-   * Limits how many loggers are followed: a façade holds a logger, whose handler may lead to
-   * another façade. A longer chain is a cycle.
+   * The longest chain of loggers that is followed through façades and bridges. A longer one is
+   * taken for a cycle.
    */
   private static final int MAX_DEPTH = 6;
 

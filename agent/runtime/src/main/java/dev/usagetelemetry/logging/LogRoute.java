@@ -17,17 +17,17 @@ public interface LogRoute {
   String LOGGER = "usage.telemetry";
 
   /**
-   * Prepares the call that writes the text at INFO, if the server uses this framework.
+   * Prepares the call that writes the text at INFO.
    *
-   * @return null if it does not; another route may work
+   * @return null if the server does not use this framework, or the agent cannot use it safely
    * @throws ReflectiveOperationException if the framework throws, or is of an unknown version
    */
   @Nullable LogCall line(ServerClasses classes, String text) throws ReflectiveOperationException;
 
   /**
-   * Returns the routes to try, in this order, if nothing is known about the server. Log4j 2 comes
-   * before the façades, since through them it would treat the agent's class loader as a separate
-   * application. The JDK's logging comes last, since it exists even if nobody reads it.
+   * Returns the logging frameworks to try, in order, if nothing is known about the server. Log4j 2
+   * precedes the façades, through which it would treat the agent as a separate application. The
+   * JDK's logging is last, since it exists even if nobody reads it.
    */
   static List<LogRoute> all() {
     return List.of(new Log4j2Logging(), new Slf4jLogging(""), new JBossLogging(), new JulLogging());

@@ -5,15 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out whether a person can read a text that is logged through Logback, which has filters on
- * each appender, and turbo filters in front of all loggers.
- */
+/** Finds out whether a person can read a text that is logged through Logback. */
 final class LogbackInspector extends AppenderInspector {
 
   /**
-   * Filters that have no side effects and are deterministic, so that the agent can safely call them
-   * with a trial event.
+   * Deterministic filters without side effects, which the agent can safely call with a trial event.
    */
   private static final List<String> KNOWN_FILTERS =
       List.of(
@@ -112,9 +108,9 @@ final class LogbackInspector extends AppenderInspector {
   }
 
   /**
-   * Returns whether a person could read the event after a {@code SiftingAppender}, which passes it
-   * to a nested appender chosen by a key such as an MDC value. The result is unknown if that
-   * appender does not exist yet, or if the server's own code computes the key.
+   * Returns whether and where a person can read the event behind a {@code SiftingAppender}, which
+   * picks a nested appender by a key; {@code UNKNOWN} if that appender does not exist yet, or the
+   * server's own code computes the key.
    */
   private Reach ofSifting(Object sifting) throws ReflectiveOperationException {
     var discriminator = Reflected.get(sifting, "getDiscriminator");

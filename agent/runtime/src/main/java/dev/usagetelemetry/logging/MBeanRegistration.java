@@ -7,9 +7,8 @@ import javax.management.ObjectName;
 import javax.management.StandardMBean;
 
 /**
- * Registers the agent's MBean if the server itself has created the platform MBean server. Never
- * creates that server: this would initialize the JDK's logging, and give JMX to a server that did
- * not ask for it.
+ * Registers the agent's MBean if the host application has created the platform MBean server. Never
+ * creates it, since that would initialize the JDK's logging and start JMX unasked.
  */
 public final class MBeanRegistration {
 
@@ -43,9 +42,9 @@ public final class MBeanRegistration {
   }
 
   /**
-   * Returns whether the platform MBean server already exists. Only its private field shows that:
-   * the host application may have created just an MBean server of its own, and {@code
-   * getPlatformMBeanServer} would then create the platform's.
+   * Returns whether the platform MBean server exists. Reads its private field, since {@code
+   * getPlatformMBeanServer} would create it, and the host application may have created only another
+   * MBean server.
    */
   private boolean isThere() {
     if (!ServerClasses.hasJdkClass(jvm.loaded(), "java.management", MBEAN_SERVER)) {

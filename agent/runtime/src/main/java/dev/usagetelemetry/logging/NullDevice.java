@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.util.OptionalLong;
 
 /**
- * Checks that a descriptor is not the null device, on systems that do not name the file behind a
- * descriptor, such as Windows and macOS. It opens the null device and compares whether both can
- * seek, and how long they are.
+ * Checks that a descriptor is not the null device, on systems such as Windows and macOS that do not
+ * name the file behind it. Compares whether both can seek, and their lengths.
  *
- * <p>It uses no channel, since an interrupt would close the host application's descriptor.
+ * <p>Uses no channel, since an interrupt would close the host application's descriptor.
  */
 final class NullDevice {
 
@@ -23,8 +22,8 @@ final class NullDevice {
   private NullDevice() {}
 
   /**
-   * Returns whether the descriptor is certainly not the null device. An empty file, and on some
-   * systems a terminal or a pipe, cannot be distinguished from it and yields false.
+   * Returns true if the descriptor is certainly not the null device. An empty file, and on some
+   * systems a terminal or a pipe, yields false.
    */
   static boolean isRuledOut(FileDescriptor descriptor) {
     try (var device = new FileOutputStream(NAME)) {

@@ -4,15 +4,12 @@ package dev.usagetelemetry.logging;
 @FunctionalInterface
 public interface Output {
 
-  /**
-   * Writes a text at the host application's normal log level, and returns whether and where a
-   * person can read it. Never throws.
-   */
+  /** Writes a text, and returns whether and where a person can read it. Never throws. */
   Reach write(String text);
 
   /**
-   * Returns whether a text written here would get to a reader, if that is known without writing;
-   * otherwise {@code UNKNOWN}.
+   * Predicts without writing whether and where a person could read a text; {@code UNKNOWN} by
+   * default.
    */
   default Reach expected() {
     return Reach.UNKNOWN;

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.logging;
 
 /**
- * Whether a person can read a logged text, and where; ordered from worst to best. {@code LOG} and
- * better count as shown: the text is in a log file or on a console.
+ * Whether and where a person can read a logged text, ordered from worst to best. {@code LOG} and
+ * better count as shown.
  */
 public enum Reach {
-  /** Nobody can read the text, since the agent's logger has a level above INFO. */
+  /** The text is not in the server's log, since the agent's logger has a level above INFO. */
   LOGGER_OFF,
   /** Nobody can read the text: a threshold, a missing appender or a closed stream stops it. */
   NOBODY,
@@ -26,8 +26,8 @@ public enum Reach {
   CONSOLE;
 
   /**
-   * The result for a filter or a layout that lets the whole text through. It is the best value, so
-   * the output behind it decides.
+   * The result for a filter or layout that lets the whole text through. It is the best value, so
+   * the output decides.
    */
   static final Reach UNHINDERED = CONSOLE;
 

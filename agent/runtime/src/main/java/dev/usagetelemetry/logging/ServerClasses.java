@@ -4,9 +4,8 @@ import dev.usagetelemetry.model.JvmClasses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds classes that the server itself has loaded and can see; never loads any. A class that is
- * only on the class path does not count: using it would load a logging framework that the server
- * has not chosen, with whatever that prints.
+ * Finds classes that the server has already loaded; never loads any. Using a class that is only on
+ * the class path would start a logging framework that the server has not chosen.
  */
 public final class ServerClasses {
 
@@ -25,8 +24,8 @@ public final class ServerClasses {
   }
 
   /**
-   * Returns a view of the loaded classes that this library's class loader sees; this view for the
-   * boot loader.
+   * Returns the loaded classes as a library's class loader sees them; returns {@code this} if that
+   * is the boot loader.
    */
   ServerClasses seenBy(Class<?> library) {
     var libraryLoader = library.getClassLoader();
@@ -46,9 +45,8 @@ public final class ServerClasses {
   }
 
   /**
-   * Returns whether a class of a JDK module is among these classes. Reads the names of that
-   * module's classes only: the JVM creates a name on first use, which took 5 ms for all classes of
-   * a server.
+   * Returns whether a class of a JDK module is among these classes. Checks the module before the
+   * name, since creating the names of all classes of a server took 5 ms.
    */
   static boolean hasJdkClass(Class<?>[] loaded, String module, String name) {
     var owner = ModuleLayer.boot().findModule(module).orElse(null);
@@ -60,16 +58,13 @@ public final class ServerClasses {
     return false;
   }
 
-  /**
-   * Opens a logging framework's named module to the agent, so that its private members can be read.
-   */
   void open(Module module) {
     jvm.open(module);
   }
 
   /**
-   * Opens the modules of a logger's class and superclasses to the agent, including the JDK's
-   * logging if a log manager extends it.
+   * Opens the modules of a logger's class, its superclasses and its logging framework to the agent,
+   * except {@code java.base}.
    */
   void openFrameworkOf(Object logger) {
     for (Class<?> type = logger.getClass(); type != null; type = type.getSuperclass()) {
@@ -96,9 +91,9 @@ public final class ServerClasses {
   }
 
   /**
-   * Returns a class of the same framework as one already found.
+   * Returns the class of this name that the class loader of {@code known} has already loaded.
    *
-   * @throws ClassNotFoundException when the server has not loaded it
+   * @throws ClassNotFoundException if there is none
    */
   Class<?> sibling(Class<?> known, String name) throws ClassNotFoundException {
     var sibling = JvmClasses.definedBy(known.getClassLoader(), loaded, name);

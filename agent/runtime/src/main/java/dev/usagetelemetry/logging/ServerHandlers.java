@@ -6,9 +6,8 @@ import java.util.logging.Handler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a text gets to a reader through the custom {@code java.util.logging} handlers
- * of GlassFish, Payara, Airlift and Open Liberty. For any other custom handler, the result is
- * unknown.
+ * Finds out whether a person can read a text through the custom {@code java.util.logging} handlers
+ * of GlassFish, Payara, Airlift and Open Liberty.
  */
 final class ServerHandlers {
 
@@ -17,8 +16,8 @@ final class ServerHandlers {
   private ServerHandlers() {}
 
   /**
-   * Returns whether a person can read the output of a server's custom log handler; unknown for an
-   * unrecognized handler. The caller checks the handler's formatter.
+   * Returns whether a person can read the output of a server's custom log handler, not counting its
+   * formatter; {@code UNKNOWN} for an unrecognized handler.
    */
   static Reach of(Handler handler, String text) throws ReflectiveOperationException {
     var name = handler.getClass().getName();
@@ -43,9 +42,9 @@ final class ServerHandlers {
   }
 
   /**
-   * Returns whether a person can read what GlassFish's log handler gets. Nobody can unless its
-   * thread that writes the file runs: that ends if the handler is disabled, and after some starts
-   * at once.
+   * Returns whether a person can read what GlassFish's log handler gets; {@code NOBODY} unless its
+   * writer thread is alive. That thread ends if the handler is disabled, and sometimes right after
+   * the start.
    */
   private static Reach ofGlassFish(Handler handler) throws ReflectiveOperationException {
     return Reflected.fieldOrNull(handler, "pump") instanceof Thread pump && pump.isAlive()
@@ -64,8 +63,8 @@ final class ServerHandlers {
   }
 
   /**
-   * Returns whether a person could read the text in Open Liberty's messages.log. Its formats keep a
-   * text whole, but it can be configured to hide certain messages, or to leave all out.
+   * Returns whether a person can read the text in Open Liberty's messages.log, which keeps texts
+   * whole but can be configured to hide some or all of them.
    */
   private static Reach ofLiberty(Object service, String text) throws ReflectiveOperationException {
     for (var hidden : (Collection<?>) Reflected.field(service, "hideMessageids")) {

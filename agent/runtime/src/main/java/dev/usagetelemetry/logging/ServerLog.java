@@ -6,10 +6,9 @@ import java.lang.ref.WeakReference;
 import java.util.List;
 
 /**
- * Writes to the server's own diagnostic log. Looks the log up again for each text: this is cheap a
- * few times a day, servers reconfigure and restart their logging, and the agent keeps no reference
- * to the server. Use it only after the server has started, so that the server initializes its
- * logging and not the agent.
+ * Writes to the server's own log. Looks the log up again for each text, since servers reconfigure
+ * their logging and the agent must not hold on to the server. Use it only after the server has
+ * started, so that the agent does not initialize its logging.
  */
 public final class ServerLog implements Output {
 
@@ -21,11 +20,9 @@ public final class ServerLog implements Output {
   /**
    * Creates the log of one server.
    *
-   * @param serverLoader the loader of an object of the server; held weakly
-   * @param order the routes to try, first match wins; {@link LogRoute#all} if nothing better is
-   *     known
-   * @param swallowed notes why a route does not work
-   * @param jvm the loaded classes; a framework that the server has not loaded is not used
+   * @param serverLoader a class loader of the server; held weakly
+   * @param order the logging frameworks to try; the first that works is used
+   * @param swallowed records why a framework does not work
    */
   public ServerLog(
       ClassLoader serverLoader, List<LogRoute> order, JvmClasses jvm, SwallowedErrors swallowed) {
@@ -63,9 +60,9 @@ public final class ServerLog implements Output {
         if (line != null && !line.isEnabled()) {
           unwritten = Reach.LOGGER_OFF;
         } else if (line != null && inspector.of(line) != Reach.NOBODY) {
-          // Try no other logging framework after this one, since most lead to the same appenders.
-          // Check again after writing whether the text is readable: only then does a stream show a
-          // failure, or a lazily created file exist.
+          // Try no other framework after this one, since most lead to the same appenders. Inspect
+          // again after writing: only then does a stream show a failure, or a lazily created file
+          // exist.
           return line.write() ? inspector.of(line) : Reach.NOBODY;
         }
       } catch (Throwable unsupported) {

@@ -25,8 +25,8 @@ final class Slf4jLogging implements LogRoute {
   /**
    * Creates the route.
    *
-   * @param prefix the prefix of the package names if the server has a relocated copy of SLF4J
-   *     (RocketMQ: {@code org.apache.rocketmq.logging.}); else empty
+   * @param prefix the package prefix of a relocated SLF4J (RocketMQ: {@code
+   * org.apache.rocketmq.logging.}); else empty
    */
   Slf4jLogging(String prefix) {
     this.prefix = prefix;
@@ -59,8 +59,8 @@ final class Slf4jLogging implements LogRoute {
   }
 
   /**
-   * Returns whether the server has already initialized SLF4J with a binding. The first use of SLF4J
-   * looks for a binding, and prints three lines if there is none, which the agent must not trigger.
+   * Returns whether the server has already initialized SLF4J with a binding. The agent must not
+   * initialize it, since SLF4J prints three lines if it finds none.
    */
   private static boolean isBound(Class<?> loggerFactory, ServerClasses classes)
       throws ReflectiveOperationException {

@@ -9,9 +9,8 @@ import java.nio.charset.StandardCharsets;
  * Writes to the standard error of the process, even if the server redirects {@code System.err}.
  * Never uses standard output, which scripts parse.
  *
- * <p>Uses the file descriptor and not a {@code PrintStream}, which swallows errors: on a full disk,
- * a closed descriptor or a pipe without a reader, the text counts as not written. So does text for
- * the null device, and for a deleted file.
+ * <p>Uses the file descriptor, since a {@code PrintStream} swallows errors. A failed write, the
+ * null device and a deleted file all count as not written.
  */
 public final class StandardError implements Output {
 

@@ -15,10 +15,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out, without writing, where a stream of the host application leads. The host can replace
- * {@code System.err}, and an appender keeps the stream that it was created with. So this class
- * follows what each stream wraps, down to a descriptor of the process. For the JDK's own streams
- * and handlers, their packages must be open to the agent.
+ * Finds out, without writing, where a stream of the host application leads, by following the
+ * streams that it wraps down to a file descriptor. The host can replace {@code System.err}, while
+ * an appender keeps its original stream. The JDK's packages for streams and handlers must be open
+ * to the agent.
  */
 final class StreamInspector {
 
@@ -39,8 +39,8 @@ final class StreamInspector {
   }
 
   /**
-   * Returns whether and where (log file or console) a person can read what is written to a stream,
-   * or to a handler or an appender that holds a stream.
+   * Returns whether and where a person can read what is written to a stream, or to the stream of a
+   * handler or an appender.
    */
   static Reach of(Object holder) throws ReflectiveOperationException {
     return of(holder, MAX_DEPTH);
@@ -74,10 +74,7 @@ final class StreamInspector {
     }
   }
 
-  /**
-   * Returns whether a PrintStream or a PrintWriter has recorded a failed write, such as to a pipe
-   * without a reader.
-   */
+  /** Returns whether a PrintStream or a PrintWriter has recorded a failed write. */
   private static boolean hasFailed(Object stream) {
     return (stream instanceof PrintStream bytes && bytes.checkError())
         || (stream instanceof PrintWriter characters && characters.checkError());

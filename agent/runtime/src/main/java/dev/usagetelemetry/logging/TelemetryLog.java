@@ -8,10 +8,8 @@ import dev.usagetelemetry.model.LogText;
  * Writes the agent's texts to the server's own log and, if necessary or configured, to standard
  * error. By default each text appears once in the log and once on the console.
  *
- * <p>Only this class says whether the disclosure or a message was shown, and a message may be sent
- * only if it was. The server's log counts if an output that the agent understands writes all of the
- * text ({@link LogInspector}), and standard error if the system has taken every byte ({@link
- * StandardError}).
+ * <p>A message may be sent only if this class reports that it and the disclosure were shown, which
+ * takes an output that is known to have written the whole text.
  */
 public final class TelemetryLog {
 
@@ -25,10 +23,10 @@ public final class TelemetryLog {
    * Creates the log of one server.
    *
    * @param standardError the process's standard error, even if the server redirects {@code
-   *     System.err}
-   * @param mode what also goes to standard error; texts that the log has not taken always do
-   * @param serverReachesConsole whether the server's stock configuration writes its log to the
-   *     console, so that an output that the agent does not understand is taken for that console
+   * System.err}
+   * @param mode when a text that is in the server's log also goes to standard error
+   * @param serverReachesConsole whether the server logs to the console by default, so that an
+   * unknown output is taken for that console
    */
   public TelemetryLog(
       Output server, Output standardError, ConsoleMode mode, boolean serverReachesConsole) {
@@ -57,8 +55,8 @@ public final class TelemetryLog {
     String harmless = text.replace("WARNING", "Warning");
     var inServerLog = server.write(harmless);
     if (inServerLog == Reach.CONSOLE_OR_NULL_DEVICE && standardError.expected() == inServerLog) {
-      // The server's log went to a standard stream that may be the null device. So may standard
-      // error, so a second copy there would prove nothing.
+      // The server's log went to a standard stream that may be the null device. Standard error may
+      // be too, so print no second copy, and report the text as not shown.
       return false;
     }
     boolean wantsConsole =
@@ -74,9 +72,8 @@ public final class TelemetryLog {
   }
 
   /**
-   * Returns whether the server's log has put the text on the console. If a log file has the text
-   * and another output is not understood, the profile decides: it says whether the product logs to
-   * the console by default.
+   * Returns whether the server's log has put the text on the console. An unknown output beside a
+   * log file counts as the console if the product logs there by default.
    */
   private boolean isOnConsole(Reach inServerLog) {
     return inServerLog == Reach.CONSOLE

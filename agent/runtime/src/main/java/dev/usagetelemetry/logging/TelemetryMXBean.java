@@ -21,7 +21,7 @@ public interface TelemetryMXBean {
    */
   String getFields();
 
-  /** Returns where messages are sent, empty if nowhere. */
+  /** Returns the URL to which messages are sent; empty while they may not be sent. */
   String getEndpoint();
 
   /**
@@ -30,10 +30,15 @@ public interface TelemetryMXBean {
    */
   String getNextReport();
 
-  /** Returns the time of the last outcome, in UTC; empty before the first message. */
+  /**
+   * Returns when the last message got its outcome (sent, failed or not sent), in UTC; empty before
+   * the first message.
+   */
   String getLastReport();
 
-  /** Returns the outcome of the last message; empty before the first. */
+  /**
+   * Returns in words whether the last message was sent and, if not, why; empty before the first.
+   */
   String getLastOutcome();
 
   /** Returns the last message as it was logged; empty before the first. */

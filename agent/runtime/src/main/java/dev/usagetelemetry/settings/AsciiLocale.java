@@ -11,8 +11,7 @@ import java.util.List;
 
 /**
  * Repairs a non-ASCII setting in a process without a locale, as in most container images. Its JVM
- * decodes each non-ASCII byte of a variable or an option as {@code U+FFFD}, and prints such letters
- * as "?".
+ * decodes each non-ASCII byte as {@code U+FFFD}, and prints such letters as "?".
  */
 final class AsciiLocale {
 
@@ -22,8 +21,8 @@ final class AsciiLocale {
   private AsciiLocale() {}
 
   /**
-   * Repairs a setting whose non-ASCII letters the JVM could not decode, by reading its raw bytes
-   * from {@code /proc}, and removes its accents. Returns it unchanged if the bytes are not found.
+   * Rereads a setting that the JVM could not decode from {@code /proc} as UTF-8, and removes the
+   * accents from Latin letters. Returns it unchanged if it is not found there.
    */
   static String readable(String garbled) {
     for (var table : List.of("/proc/self/environ", "/proc/self/cmdline")) {

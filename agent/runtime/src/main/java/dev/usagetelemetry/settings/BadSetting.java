@@ -5,9 +5,8 @@ import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.profile.ShownText;
 
 /**
- * A setting that cannot be used. The message is one line that names the setting, where it came from
- * and what is wrong; it never repeats the value, which may be a path, an address or a secret. The
- * agent prints it and stays off.
+ * A setting that cannot be used, which keeps the agent off. The one-line message names the setting
+ * and what is wrong. It never quotes a value that may be a path, an address or a secret.
  */
 public final class BadSetting extends Exception {
 
@@ -15,7 +14,10 @@ public final class BadSetting extends Exception {
 
   private final transient LogText line;
 
-  /** The key of the bad setting; empty if the problem is in a file that a setting names. */
+  /**
+   * The key of the bad setting; empty if {@link #ofFile} or {@link #ofProfile} created this
+   * exception.
+   */
   private final String key;
 
   private final String problem;
@@ -32,7 +34,7 @@ public final class BadSetting extends Exception {
     this.problem = problem;
   }
 
-  /** Creates the exception for an unusable file that a setting names, whichever source set it. */
+  /** Creates the exception for an unusable file that a setting names. */
   public static BadSetting ofFile(String key, String problem) {
     return new BadSetting(printable(LogLine.BAD_FILE, key, problem), "", problem);
   }
@@ -48,7 +50,7 @@ public final class BadSetting extends Exception {
 
   /**
    * Returns the error message with {@code source}, such as a command-line option, named as the
-   * setting's origin. A message about a file's content is returned unchanged.
+   * setting's origin. A message that names no origin is returned unchanged.
    */
   public String messageIn(String source) {
     return (key.isEmpty() ? line : printable(LogLine.BAD_SETTING, key, source, problem)).body();
@@ -63,7 +65,6 @@ public final class BadSetting extends Exception {
     return LogLine.BAD_SETTING.begins(output) || LogLine.BAD_PROFILE.begins(output);
   }
 
-  /** Fills a log line with untrusted values, after making them safe to print. */
   static LogText printable(LogLine line, String... values) {
     var shown = new String[values.length];
     for (var i = 0; i < values.length; i++) {

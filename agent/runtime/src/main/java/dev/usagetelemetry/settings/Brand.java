@@ -17,14 +17,14 @@ public final class Brand {
   public static final String RESOURCE = "/brand.properties";
 
   /**
-   * A key of the brand file that is no setting: the ids of the profiles that the jar is branded
-   * for, separated by commas. Only present if the vendor has named any.
+   * The key under which a vendor's jar lists the ids of the profiles that it is branded for,
+   * separated by commas. Absent if it is for all profiles.
    */
   public static final String PROFILES_OF_THE_BRAND = "profiles-of-the-brand";
 
   /**
-   * A key of the brand file that is no setting: the first day without support for the product
-   * release that the jar comes with.
+   * The key under which a vendor's jar states the first day without support for its product's
+   * release.
    */
   public static final String SUPPORT_ENDS = "support-ends";
 
@@ -52,26 +52,20 @@ public final class Brand {
     return !Typed.word(consent).isEmpty() && !TypedKeys.isLike(consent, "opt-out");
   }
 
-  /**
-   * Returns whether the vendor has built the jar to require an opt-in. The schemas that the jar
-   * writes say so too.
-   */
+  /** Returns whether the vendor has built the jar to require an opt-in before anything is sent. */
   public static boolean asksFirst(Map<String, String> brand) {
     return requiresOptIn(brand.getOrDefault(Key.CONSENT, ""));
   }
 
-  /**
-   * Returns the ids of the profiles that the jar is branded for; empty if it is for all profiles.
-   */
+  /** Returns the ids of the profiles that the jar is branded for; empty means all. */
   public static List<String> productsOf(Map<String, String> brand) {
     String ids = brand.getOrDefault(PROFILES_OF_THE_BRAND, "").replace(" ", "");
     return ids.isEmpty() ? List.of() : List.of(ids.split(",", -1));
   }
 
   /**
-   * Returns whether a built-in component (a library's profile) adds its sections to messages. If a
-   * vendor's jar names its profiles, the component must be among them, since the vendor is
-   * responsible for every field.
+   * Returns whether a built-in library profile may add its sections to messages. If a vendor's jar
+   * names profiles, it must be among them, since the vendor is responsible for every field.
    *
    * @param named the result of {@link #productsOf}; empty for all profiles
    */

@@ -11,7 +11,9 @@ import java.util.List;
 final class DistributionDefaults {
   private DistributionDefaults() {}
 
-  /** Reads the distribution's defaults file. If it is invalid, the agent stays off. */
+  /**
+   * Reads the distribution's defaults file, and refuses any setting that only an operator may give.
+   */
   static List<Statement> read(File defaults) throws BadSetting {
     var origin = Origin.of(Origin.Kind.DISTRIBUTION);
     var named = new Statement("defaults", defaults.getPath(), origin, Authority.VALUE_ONLY);

@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The names of the settings. This is the only list of them: the build generates premain's list from
- * it. They are strings and no enum, since the same readers also serve files with other keys, such
- * as a policy.
+ * The names of the settings, from which the build also generates premain's list. They are strings
+ * and no enum, since the same readers serve files with other keys, such as a policy.
  */
 public final class Key {
 
@@ -65,8 +64,8 @@ public final class Key {
   }
 
   /**
-   * Normalizes a name to its letters and digits, in one case. Names that are {@linkplain
-   * TypedKeys#isLike alike} have the same result.
+   * Reduces a name to its letters and digits, with ASCII letters in lower case, so that different
+   * spellings compare equal.
    */
   public static String spelling(String name) {
     char[] letters = name.toCharArray();
@@ -79,20 +78,14 @@ public final class Key {
     return new String(letters, 0, length);
   }
 
-  /**
-   * Folds the case of a letter by setting the bit that distinguishes lower case from upper case in
-   * ASCII.
-   */
   static int withoutCase(char letter) {
     return (letter < 128 ? letter : Character.toUpperCase(letter)) | 0x20;
   }
 
-  /** Returns the system property for a key, such as {@code usage.telemetry.first-report}. */
   static String propertyOf(String key) {
     return PROPERTY.concat(key);
   }
 
-  /** Returns the environment variable for a key, such as {@code USAGE_TELEMETRY_FIRST_REPORT}. */
   static String variableOf(String key) {
     return "USAGE_TELEMETRY_".concat(key.toUpperCase(Locale.ROOT).replace('-', '_'));
   }

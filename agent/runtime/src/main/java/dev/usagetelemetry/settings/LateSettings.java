@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the settings that come too late to set a value: a system property that the server sets
- * after premain, an argument of another copy of the agent, or a line in a file that either names.
+ * Handles settings that come after premain: a system property that the server sets, an argument of
+ * another copy of the agent, or a file that either names.
  *
- * <p>A restriction takes effect. Any other setting is ignored and logged. If ignoring it could send
- * what the operator meant to keep back, nothing is sent. Not thread-safe.
+ * <p>A restriction takes effect, and other changes are ignored and logged. If that could send what
+ * the operator meant to keep back, nothing is sent. Not thread-safe.
  */
 public final class LateSettings {
 
@@ -40,8 +40,8 @@ public final class LateSettings {
   }
 
   /**
-   * Applies a setting that came after premain if it restricts the agent. Otherwise notes it as
-   * ignored, unless it is empty or repeats the value in effect.
+   * Handles a setting that came after premain. A restriction is applied, and any other change is
+   * recorded in {@link #ignored} or {@link #optOuts(boolean)}.
    *
    * @param isOfAnotherCopy whether it comes from the arguments of another copy of the agent
    */
@@ -57,8 +57,9 @@ public final class LateSettings {
           late.exactSource(),
           BadSetting.printable(
               line, late.key(), late.origin().exact(), Key.variableOf(late.key())));
-      // An endpoint that came too late stops all sending, unless it comes from another copy of the
-      // agent and this copy has an endpoint from the operator. A vendor's is only a default.
+      // Remember an endpoint that came too late to replace the one in effect, so that nothing is
+      // sent to the wrong place. Another copy of the agent counts only against a vendor's or a
+      // distribution's default endpoint.
       if (late.key().equals(Key.ENDPOINT)
           && inEffect != null
           && (!isOfAnotherCopy || inEffect.authority() == Authority.VALUE_ONLY)) {
@@ -68,16 +69,16 @@ public final class LateSettings {
   }
 
   /**
-   * Applies a setting that came after premain if it is a restriction. Returns whether the setting
-   * is obeyed, here or by the code that decides on consent.
+   * Applies a setting that came after premain if it is a restriction, such as a coarser precision.
+   * Returns false if the setting does not take effect.
    */
   private boolean obey(Statement late) {
     if (late.key().equals(Key.UNKNOWN_SERVERS) && !Typed.saysYes(late.value())) {
       withoutUnknownServers = late;
     }
     try {
-      // The package "consent" acts on an opt-out, a declined opt-in and a demand for an opt-in. A
-      // configuration file needs no action, since its lines come here one by one.
+      // The package "consent" acts on opt-outs and on declined or required opt-ins, so these count
+      // as obeyed. So does config, since the lines of its file come here one by one.
       return late.optsOut()
           || late.declines()
           || (late.key().equals(Key.CONSENT) && Brand.requiresOptIn(late.value()))
@@ -91,12 +92,12 @@ public final class LateSettings {
   }
 
   /**
-   * Applies a statement as far as it makes messages coarser, their ids shorter-lived or the end
-   * date earlier.
+   * Applies a setting as far as it makes messages coarser, their ids shorter-lived or the end date
+   * earlier.
    *
-   * @return whether the value in effect is now the value that the statement asks for
-   * @throws BadSetting if the statement sets the precision, the ids or the end date to an invalid
-   *     value
+   * @return whether it sets {@code privacy}, {@code precision}, {@code ids} or {@code until}, and
+   * its value is now in effect
+   * @throws BadSetting if one of these has an invalid value
    */
   private boolean restrict(Statement late) throws BadSetting {
     var asked = new SettingsReader(new Statements(late.by(Authority.FULL)));
@@ -111,10 +112,7 @@ public final class LateSettings {
         || (late.key().equals(Key.UNTIL) && until.equals(asked.until()));
   }
 
-  /**
-   * Returns a log line for each setting that came after premain and has no effect, in the order in
-   * which they were found.
-   */
+  /** Returns a log line for each setting that came after premain and was ignored. */
   public List<LogText> ignored() {
     return List.copyOf(ignored.values());
   }
@@ -124,14 +122,14 @@ public final class LateSettings {
    * ignoring it might send what the operator meant to keep back. Must not be called before a server
    * has started.
    *
-   * @param needsUnknownServers whether this process reports only because of the setting {@code
-   *     unknown-servers}
+   * @param needsUnknownServers whether this process reports only because {@code unknown-servers} is
+   * on
    */
   public List<Statement> optOuts(boolean needsUnknownServers) {
     var all = new ArrayList<>(optOuts);
     var policy = settings.policy();
-    // If a policy redirects the messages, the ignored endpoint does not matter: the policy would
-    // have overridden it too.
+    // An ignored endpoint stops sending, unless a policy redirects the messages and would have
+    // overridden it anyway.
     if (otherEndpoint != null && (policy.isEmpty() || policy.get().endpoint().isEmpty())) {
       all.add(assumedOptOut(otherEndpoint, "could not replace the endpoint"));
     }

@@ -6,10 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the sources that set no value but can still opt out: JVM options that a later option has
- * replaced, other copies of the agent, and a configuration file that is named after premain. A
- * source that cannot be read counts as an opt-out. Most server starts have none of them, and do not
- * load this class.
+ * Reads the further sources that can opt out: replaced JVM options, other copies of the agent, and
+ * a configuration file that is named after premain. Most server starts have none, and do not load
+ * this class.
  */
 public final class LateStatements {
 
@@ -20,9 +19,8 @@ public final class LateStatements {
   private LateStatements() {}
 
   /**
-   * Returns the consent settings in {@code -D} options that a later option has replaced. If an
-   * option is given twice, as by an image and a start script, the system property shows only the
-   * last value.
+   * Returns the consent settings in {@code -D} options whose value the system property no longer
+   * shows, as when both an image and a start script give the option.
    */
   public static List<Statement> inReplacedOptions(ProcessValues process) {
     var statements = new ArrayList<Statement>();
@@ -41,8 +39,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns whether any system property about consent is set. Usually none is, and the JDK's
-   * classes for reading the JVM's options are then not loaded.
+   * Returns whether a system property for one of the {@link #CONSENT_KEYS} is set. If none is, the
+   * JDK's classes for reading the JVM's options need not be loaded.
    */
   private static boolean isAnySet(ProcessValues process) {
     for (var key : CONSENT_KEYS) {
@@ -54,8 +52,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns the values of a system property in {@code -D} options that a later option has replaced;
-   * none if this runtime cannot list its options.
+   * Returns the values that {@code -D} options give a system property and that differ from its
+   * current value; none if this runtime cannot list its options.
    */
   public static List<String> replacedValuesOf(String property, ProcessValues process) {
     try {
@@ -91,8 +89,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns the setting {@code consent=opt-in} if the jar of any copy of the agent in this JVM
-   * requires an opt-in or is damaged; otherwise an empty list.
+   * Returns the setting {@code consent=opt-in} if the jar of any copy of the agent requires an
+   * opt-in or is damaged; otherwise an empty list.
    */
   public static List<Statement> inJarsOfCopies() {
     return anyJarRequiresOptIn()
@@ -101,7 +99,8 @@ public final class LateStatements {
   }
 
   /**
-   * Reads the file that the setting {@code config} names. An unreadable file counts as an opt-out.
+   * Reads the file that the setting {@code config} names. An unreadable or invalid file yields an
+   * opt-out.
    */
   public static List<Statement> inFile(Statement config) {
     try {
@@ -116,9 +115,8 @@ public final class LateStatements {
   }
 
   /**
-   * Returns whether the jar of any copy of the agent requires an opt-in, or has unreadable
-   * settings. All copies share the classes of the first jar, but the JVM puts each jar on the
-   * system class path.
+   * Returns whether the jar of any copy of the agent requires an opt-in or is damaged. The copies
+   * share their classes, but each jar is on the system class path.
    */
   private static boolean anyJarRequiresOptIn() {
     try {

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the two sources that list their settings, and in which an unknown key is an error: the
- * agent's arguments and the configuration file. A start without them does not load this class.
+ * Reads the agent's arguments and the configuration file, where an unknown key is an error. A start
+ * without them does not load this class.
  */
 final class ListedSettings {
 
   private ListedSettings() {}
 
-  /** Parses {@code key=value,key=value}. Ignores empty pieces. */
+  /** Parses {@code key=value,key=value}. */
   static List<Statement> inArguments(String text, Origin.Kind kind, Authority authority)
       throws BadSetting {
     List<Statement> statement = new ArrayList<>(0);

@@ -11,7 +11,6 @@ package dev.usagetelemetry.settings;
  */
 public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
 
-  /** The sources of settings, opt-outs and opt-ins. */
   public enum Kind {
     ARGUMENTS("the agent's arguments"),
     PROPERTIES("the system properties"),
@@ -26,28 +25,25 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     ARGUMENTS_OF_A_COPY("the arguments of another copy"),
     UNREADABLE_ARGUMENTS_OF_A_COPY("arguments of a second copy that cannot be understood"),
     JAR_OF_A_COPY("the jar of another copy"),
-    /**
-     * An environment variable that opts out or in. An operator who has set it needs no full
-     * disclosure.
-     */
+    /** An environment variable that opts out or in. */
     VARIABLE("the environment variable"),
     /** A system property that is spelled like an environment variable that opts out or in. */
     PROPERTY("the system property"),
     /**
      * The bits in Linux's {@code coredump_filter} with which the commands {@code preview} and
-     * {@code verify} opt out the processes that they start; see {@link TrialMark}.
+     * {@code verify} opt out the processes that they start.
      */
     TRIAL_MARK("the mark of preview or verify in coredump_filter"),
     /** The product's own telemetry switch, or a property in the configuration of an application. */
     PRODUCT_SETTING(""),
     /**
-     * A product's telemetry switch or an application's configuration that could not be read this
-     * time.
+     * A product's telemetry switch, an application's configuration or the system properties could
+     * not be read this time.
      */
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
     /**
-     * An unreadable switch or configuration of a product that has not started, so that nothing is
-     * wrong yet.
+     * An unreadable telemetry switch or configuration of a product that is not running. It holds
+     * messages back without a warning of its own.
      */
     UNREADY_PRODUCT_SETTING("the agent cannot read"),
     /**
@@ -102,18 +98,12 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
         && isUnreadable == other.isUnreadable;
   }
 
-  /**
-   * Describes the source in words. For a line of a file, the file's name and the line number are
-   * left out.
-   */
+  /** Describes the source in words, without a file's name and line number. */
   String brief() {
     return line > 0 ? kind.words : exact();
   }
 
-  /**
-   * Describes the source in words, with a file's name and line number, for somebody who has to
-   * correct the setting.
-   */
+  /** Describes the source in words, with the name and line number if it is a file. */
   String exact() {
     var detail = line > 0 ? " (" + name + ", line " + line + ")" : name.isEmpty() ? "" : " " + name;
     return (kind.words + detail).stripLeading()

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Finds an organization's policy file. The standard place comes first, so that an environment
  * variable cannot replace a policy; the variable is for images that cannot have the file.
  *
- * <p>A file that cannot be seen, read or understood keeps the agent off, and so does a variable
- * that names a missing file.
+ * <p>An unreadable or invalid file keeps the agent off, and so does a variable that names a missing
+ * file.
  */
 final class PolicyFile {
 
@@ -46,9 +46,9 @@ final class PolicyFile {
   }
 
   /**
-   * Returns the standard places of the policy file, which depend on the operating system. On
-   * Windows, the default folder comes first even if the variable {@code ProgramData} names another,
-   * since whoever starts a server could change that variable.
+   * Returns the standard places of the policy file. On Windows, {@code C:\ProgramData} comes first
+   * even if the variable {@code ProgramData} names another folder, since whoever starts a server
+   * can change it.
    */
   static File[] standardPlaces(char separator, boolean isMac, ProcessValues process) {
     if (separator == '\\') {
@@ -81,8 +81,8 @@ final class PolicyFile {
             "policy", Origin.of(Origin.Kind.POLICY_LOCATION), presence.description());
       }
     }
-    // The standard file wins over the variable, except on Windows: any user can create the standard
-    // file there, so both policies apply.
+    // The standard policy file wins over the file that the variable names. On Windows any user can
+    // create the standard file, so both are read, and nothing is sent if they differ.
     if (named == null || named.isBlank() || (policy.isPresent() && File.separatorChar != '\\')) {
       return policy;
     }

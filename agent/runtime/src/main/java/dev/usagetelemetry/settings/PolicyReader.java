@@ -17,12 +17,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the policy of a whole organization: a properties file with {@code mode} and the keys for
- * that mode. Anything unknown is a bad setting, and the agent stays off.
+ * Reads an organization's policy: a properties file with {@code mode} and the keys for that mode.
+ * Any other key keeps the agent off.
  *
- * <p>With {@code mode=allow}, these are lists: ids of products, endpoints and sections of a
- * message, separated by commas. A missing list does not restrict. An empty list is ambiguous and is
- * rejected, and so is a policy without any list.
+ * <p>{@code mode=allow} needs at least one comma-separated list of products, endpoints or message
+ * sections. A missing list does not restrict, and an empty one is rejected as ambiguous.
  */
 final class PolicyReader {
 
@@ -54,8 +53,7 @@ final class PolicyReader {
   /**
    * Reads a policy file.
    *
-   * @param origin where the file's name comes from, for error messages
-   * @param notes receives a log line for each list item that can never match
+   * @param notes receives a warning for each list item that can never match
    */
   static Policy read(File file, Origin origin, List<LogText> notes) throws BadSetting {
     var reader = new PolicyReader(new LinkedHashMap<>(), notes);

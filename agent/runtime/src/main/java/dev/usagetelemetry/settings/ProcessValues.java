@@ -18,15 +18,13 @@ public interface ProcessValues {
   }
 
   /**
-   * Returns the options that the JVM was started with, from the command line and from variables
-   * such as {@code JAVA_TOOL_OPTIONS}. If a property is set twice, {@link #property} has only the
-   * last value.
+   * Returns the options that the JVM was started with, including those from variables such as
+   * {@code JAVA_TOOL_OPTIONS}.
    */
   default List<String> options() {
     return List.of();
   }
 
-  /** Returns the names of all environment variables, to find misspelled ones. */
   default Set<String> variables() {
     return Set.of();
   }

@@ -14,18 +14,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Parses the values of settings such as durations, dates and files. A server start without such
- * settings does not load this class.
+ * Parses values such as durations, dates and files. A server start without such settings does not
+ * load this class.
  */
 public final class SettingValues {
 
-  /** The pattern of the environment variable names that every shell can set. */
+  /** The environment variable names that every shell can set. */
   static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
 
   private SettingValues() {}
 
   /**
-   * Returns the value, which must be one line of printable text since it is shown to the operator.
+   * Returns the value, with letters repaired that the JVM could not decode. It must be one line of
+   * printable text, since it is shown to the operator.
    */
   static String text(Statement statement) throws BadSetting {
     String text = statement.value();

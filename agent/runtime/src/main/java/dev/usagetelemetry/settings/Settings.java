@@ -103,9 +103,9 @@ public final class Settings {
   /**
    * Reads all settings.
    *
-   * @param arguments what follows {@code -javaagent:JAR=}, null if there is nothing
+   * @param arguments what follows {@code -javaagent:JAR=}, or null
    * @param brand the result of {@link Brand#read}
-   * @throws BadSetting on the first one that cannot be used
+   * @throws BadSetting on the first setting that cannot be used
    */
   public static Settings read(
       @Nullable String arguments, ProcessValues process, Map<String, String> brand)
@@ -120,8 +120,8 @@ public final class Settings {
   }
 
   /**
-   * Sets the precision, the lifetime of ids and the end date to stricter values from settings that
-   * came after premain.
+   * Replaces the precision, the lifetime of ids and the end date. The caller makes sure that none
+   * becomes less strict.
    */
   void restrict(Precision coarser, Ids shorter, @Nullable LocalDate earlier) {
     precision = coarser;
@@ -152,12 +152,10 @@ public final class Settings {
     return Optional.ofNullable(endpoint);
   }
 
-  /** Returns the product, as the disclosure names it. */
   public Optional<String> product() {
     return Optional.ofNullable(product);
   }
 
-  /** Returns who collects the data, as the disclosure names them. */
   public Optional<String> company() {
     return Optional.ofNullable(company);
   }
@@ -170,7 +168,7 @@ public final class Settings {
     return Optional.ofNullable(optOutVariable);
   }
 
-  /** Returns the files or folders with the operator's own profiles, which are not read yet. */
+  /** Returns the paths of the files or folders with the operator's own profiles. */
   public List<File> profiles() {
     return profiles;
   }
@@ -185,7 +183,10 @@ public final class Settings {
     return Optional.ofNullable(interval);
   }
 
-  /** Returns the version to report for a product whose profile reads no version. */
+  /**
+   * Returns the setting {@code version}: the version to report for a product that does not state
+   * its own.
+   */
   public Optional<String> version() {
     return Optional.ofNullable(version);
   }
@@ -210,8 +211,9 @@ public final class Settings {
   }
 
   /**
-   * Returns the organization's policy, if there is one. If any local user could have written its
-   * file, its redirect or opt-in is removed. Must not be called before a server has started.
+   * Returns the organization's policy, if there is one. If arbitrary local users could have written
+   * its file, its opt-in is dropped and a redirect becomes log-only. Must not be called before a
+   * server has started.
    */
   public Optional<Policy> policy() {
     return policy != null && hasUntrustedPolicy()
@@ -220,8 +222,8 @@ public final class Settings {
   }
 
   /**
-   * Returns whether the policy would redirect messages or opt in, but any local user could have
-   * written its file.
+   * Returns whether the policy would redirect messages or opt in, but arbitrary local users could
+   * have written its file.
    */
   public synchronized boolean hasUntrustedPolicy() {
     if (policy == null || !policy.grants()) {
@@ -248,7 +250,7 @@ public final class Settings {
     return console;
   }
 
-  /** Returns the debug file, for the errors that the agent hides from the host application. */
+  /** Returns the file for the errors that the agent hides from the host application. */
   public Optional<File> debug() {
     return Optional.ofNullable(debug);
   }
@@ -267,7 +269,7 @@ public final class Settings {
     return hasReceipt;
   }
 
-  /** Returns whether somebody other than the maker of the product collects the data. */
+  /** Returns whether somebody other than the product's maker collects the data. */
   public boolean isThirdParty() {
     return isThirdParty;
   }
@@ -278,8 +280,8 @@ public final class Settings {
   }
 
   /**
-   * Returns whether a service without a port may report: {@code unknown-servers} is on, and this is
-   * not a vendor's jar for specific products.
+   * Returns whether a service that listens on no port, such as a queue consumer, may report: {@code
+   * unknown-servers} is on, and this is not a vendor's jar for specific products.
    */
   public boolean countsWorkers() {
     return countsUnknownServers && brandedFor.isEmpty();
@@ -301,15 +303,12 @@ public final class Settings {
     return Optional.ofNullable(supportEnds);
   }
 
-  /** Returns whether the agent runs from a jar into which a vendor has built its own settings. */
+  /** Returns whether a vendor has built its own settings into this jar. */
   public boolean isBranded() {
     return isBranded;
   }
 
-  /**
-   * Returns the ids of the profiles that a vendor's jar is branded for; empty if it is for all
-   * profiles.
-   */
+  /** Returns the ids of the profiles that the jar is branded for; empty means all. */
   public List<String> brandedFor() {
     return brandedFor;
   }
@@ -318,7 +317,6 @@ public final class Settings {
     return format == null ? Format.JSON : format;
   }
 
-  /** Returns the HTTP header fields to send to the endpoint, such as an API key. */
   public List<HeaderField> headers() {
     return headers;
   }
@@ -331,10 +329,7 @@ public final class Settings {
     return Optional.ofNullable(spread);
   }
 
-  /**
-   * Returns the raw statements from all sources of these settings, including the opt-outs and
-   * opt-ins.
-   */
+  /** Returns the unparsed settings with their sources, including overruled ones. */
   public Statements statements() {
     return statements;
   }

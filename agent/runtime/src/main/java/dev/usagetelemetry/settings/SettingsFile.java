@@ -36,9 +36,8 @@ final class SettingsFile {
    * Reads the settings in a file, in their order.
    *
    * @param named the setting that names the file
-   * @param kind the kind of file, for error messages
    * @param keys the keys that the file may have
-   * @throws BadSetting if the file cannot be read, and on the first line that is unclear
+   * @throws BadSetting if the file cannot be read or a line is invalid
    */
   static List<Statement> read(Statement named, Origin.Kind kind, String[] keys) throws BadSetting {
     try {
@@ -56,7 +55,7 @@ final class SettingsFile {
     }
   }
 
-  /** Parses the settings that a vendor has built into the jar, and returns their values by key. */
+  /** Parses the settings in a vendor's jar into their values by key. */
   static Map<String, String> read(byte[] brand) throws BadSetting {
     String[] lines = new String(brand, StandardCharsets.UTF_8).split("\n", -1);
     String others = " " + Brand.PROFILES_OF_THE_BRAND + " " + Brand.SUPPORT_ENDS;
@@ -104,9 +103,9 @@ final class SettingsFile {
   }
 
   /**
-   * Cuts off a trailing comment, which begins with a "#" between blanks. Nothing is cut from a
-   * setting about consent or privacy, from {@code headers} and {@code rotation}, or in a vendor's
-   * jar, since that could change the meaning.
+   * Cuts off a trailing comment such as {@code " # note"}. Nothing is cut from a setting about
+   * consent or privacy, from {@code headers} and {@code rotation}, or in a vendor's jar, since that
+   * could change the meaning.
    */
   private String withoutComment(String key, String value) {
     boolean keepsComment =
@@ -123,10 +122,10 @@ final class SettingsFile {
   }
 
   /**
-   * Refuses to join a line that ends with a backslash with the next line if that would hide a
-   * setting: the backslash may belong to a folder such as {@code D:\logs\}. The next line counts as
-   * a setting if a known key is followed by "=" or ":", since a key and a blank may be continued
-   * text. For consent the key alone is enough, since a bare {@code optout} opts out.
+   * Throws if joining a line that ends with a backslash to the next line may hide a setting or an
+   * opt-out: the backslash may belong to a folder such as {@code D:\logs\}. A key without "=" or
+   * ":" may be continued text, so it counts only if it is about consent, as a bare {@code optout}
+   * is.
    */
   private void requireOneSetting(String line, String next, int number, int hidden)
       throws BadSetting {
@@ -151,10 +150,7 @@ final class SettingsFile {
     return value.matches("(?s)[=:].*") ? value.substring(1).stripLeading() : value;
   }
 
-  /**
-   * Returns whether the line ends with an odd number of backslashes. Two backslashes are an escaped
-   * backslash, and do not continue the line.
-   */
+  /** Returns whether the line ends with an odd number of backslashes, and so is continued. */
   private static boolean endsWithBackslash(String line) {
     int from = line.length();
     while (from > 0 && line.charAt(from - 1) == '\\') {
@@ -172,8 +168,8 @@ final class SettingsFile {
   }
 
   /**
-   * Returns whether a value is a Windows path with single backslashes, which must not be read as
-   * escapes.
+   * Returns whether a value is an absolute Windows path whose backslashes are not doubled, and so
+   * must not be read as escapes.
    */
   private static boolean isWindowsPath(String value) {
     return value.matches("(?s)\\W?([A-Za-z]:\\\\|\\\\\\\\[^\\\\]+\\\\)([^\\\\].*)?");

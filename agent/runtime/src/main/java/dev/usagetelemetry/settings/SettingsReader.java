@@ -15,10 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the raw settings from all sources ({@link Statements}) and turns them into typed
- * values. The starting server waits for this, so this package uses no lambda, stream or regular
- * expression unless something is set. Until the server has started, it uses nothing that the server
- * may want to configure first ({@code java.nio.file}, logging, JMX).
+ * Validates the raw settings and turns them into typed values. The starting server waits for this,
+ * so this package uses no lambda, stream or regular expression unless something is set, and nothing
+ * that the server may want to configure first ({@code java.nio.file}, logging, JMX).
  */
 public final class SettingsReader {
 
@@ -133,8 +132,8 @@ public final class SettingsReader {
   }
 
   /**
-   * Returns whether any source of the operator turns a setting off, even an overruled source: a
-   * vendor's start script may use a source with higher precedence.
+   * Returns whether the operator has given a setting a non-empty value that does not mean true,
+   * even in an overruled source: a vendor's start script may use a source with higher precedence.
    */
   boolean isOffByAnOperator(String key) {
     for (Statement each : all.all(key)) {
@@ -148,7 +147,7 @@ public final class SettingsReader {
     return false;
   }
 
-  /** Parses the setting {@code console}. Only an operator may set it to never, and not a vendor. */
+  /** Parses the setting {@code console}, and refuses {@code never} from a vendor's jar. */
   ConsoleMode console() throws BadSetting {
     Statement statement = all.inEffect(Key.CONSOLE);
     ConsoleMode mode =

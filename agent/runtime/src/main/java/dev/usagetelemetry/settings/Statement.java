@@ -8,7 +8,6 @@ import dev.usagetelemetry.model.LogText;
 /**
  * One value that one source gives for a setting.
  *
- * @param key one of {@link Key}
  * @param value the value, without the blanks and quotes that people and platforms put around it
  */
 public record Statement(String key, String value, Origin origin, Authority authority) {
@@ -36,8 +35,8 @@ public record Statement(String key, String value, Origin origin, Authority autho
   }
 
   /**
-   * Returns an opt-out from the same source. It is assumed when this setting names an unreadable
-   * file, which may have opted out.
+   * Returns the opt-out that is assumed if the file which this setting names is unreadable, since
+   * that file may have opted out.
    */
   public Statement unreadable() {
     return new Statement(Key.OPTOUT, "true", origin.unreadable(), authority);
@@ -55,26 +54,22 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return origin.namesTheSetting() ? origin.brief() : key + " in " + origin.brief();
   }
 
-  /**
-   * Describes what was set and where, with the file's name and line number, for somebody who has to
-   * correct it.
-   */
+  /** Describes what was set and where, with the name and line number if it was in a file. */
   public String exactSource() {
     return origin.namesTheSetting() ? origin.exact() : key + " in " + origin.exact();
   }
 
   /**
-   * Returns whether this setting opts out: its key is {@code optout}, and its value is anything but
-   * a clear "no", such as {@code false}.
+   * Returns whether this is the setting {@code optout} with any value but a clear "no", such as
+   * {@code false}.
    */
   public boolean optsOut() {
     return key.equals(Key.OPTOUT) && !Typed.saysNo(value);
   }
 
   /**
-   * Returns whether this setting holds until the JVM restarts. Only an opt-out that is assumed
-   * because a product's telemetry switch or configuration is unreadable does not: it holds until
-   * the next reading.
+   * Returns whether this setting holds until the JVM restarts. False only for an opt-out that is
+   * assumed because a product's own settings or the system properties are unreadable for now.
    */
   public boolean isLasting() {
     return origin.kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING
@@ -86,7 +81,6 @@ public record Statement(String key, String value, Origin origin, Authority autho
     return key.equals(Key.OPTIN) && Typed.saysNo(value);
   }
 
-  /** Returns whether this statement comes from an environment variable that opts out or in. */
   public boolean isByVariable() {
     return origin.kind() == Origin.Kind.VARIABLE;
   }

@@ -11,16 +11,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The raw settings of this JVM from all sources, as they were when the agent read them. Each source
- * is read once, in the order of precedence: the agent's arguments {@code key=value,key=value},
- * system properties {@code usage.telemetry.KEY}, environment {@code USAGE_TELEMETRY_KEY}, the file
- * named by {@code config}, a distribution's defaults, a vendor's jar.
+ * The raw settings of this JVM, each source read once. Their order of precedence is: the agent's
+ * arguments, system properties {@code usage.telemetry.KEY}, environment {@code
+ * USAGE_TELEMETRY_KEY}, the file named by {@code config}, a distribution's defaults, a vendor's
+ * jar. Overruled settings are kept, since they may opt out.
  *
- * <p>Precedence is for values only. The content of an overruled file is here too, since it may opt
- * out. For settings that come later, see {@link LateStatements} and {@link LateSettings}.
- *
- * <p>In properties and environment, the agent looks up only known keys, since others may use the
- * prefix, as Kubernetes does for a service named {@code usage-telemetry}.
+ * <p>In properties and environment only known keys are looked up, since others may use the prefix,
+ * as Kubernetes does for a service named {@code usage-telemetry}.
  */
 public final class Statements {
 
@@ -38,7 +35,7 @@ public final class Statements {
    * Reads every source of settings.
    *
    * @param defaults the file with a distribution's defaults, which need not exist
-   * @throws BadSetting if a source cannot be read or understood, since it may have opted out
+   * @throws BadSetting if a source is unreadable or invalid, since it may have opted out
    */
   Statements(
       @Nullable String arguments, ProcessValues process, Map<String, String> brand, File defaults)
@@ -76,7 +73,6 @@ public final class Statements {
     }
   }
 
-  /** Holds a single statement, so that a {@link SettingsReader} can parse it. */
   Statements(Statement only) {
     this.arguments = "";
     all.add(only);
@@ -110,11 +106,11 @@ public final class Statements {
   }
 
   /**
-   * Parses a setting whose value is one of a few enum constants. The first constant applies if it
-   * is not set.
+   * Parses a setting whose value is one of a few enum constants; the first allowed constant if the
+   * statement is null.
    *
    * @param allowed a list, since for an array the verifier would load the enum even if the call is
-   *     never made
+   * never made
    */
   static <E extends Enum<E>> E oneOf(@Nullable Statement statement, List<E> allowed)
       throws BadSetting {
@@ -142,15 +138,12 @@ public final class Statements {
     return about;
   }
 
-  /**
-   * Returns log lines about problems in the settings that the operator should correct, although the
-   * agent runs.
-   */
+  /** Returns warnings about mistakes in the settings that do not keep the agent off. */
   public List<LogText> notes() {
     return notes;
   }
 
-  /** Returns all settings from all sources, in the order of precedence. */
+  /** Returns a copy of all settings that were read, including overruled ones. */
   public List<Statement> all() {
     return new ArrayList<>(all);
   }

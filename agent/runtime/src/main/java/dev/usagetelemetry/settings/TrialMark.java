@@ -7,17 +7,17 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The mark of a process that the command {@code preview} or {@code verify} has started, which opts
- * it out. The mark is in Linux's {@code coredump_filter}, since a process inherits that whatever a
- * script does with its environment, its session or its user (contributing/decisions/0028).
+ * Marks a process that the command {@code preview} or {@code verify} has started, which opts it
+ * out. The mark is in Linux's {@code coredump_filter} (core(5)), since a process inherits that
+ * whatever a script does with its environment, session or user (contributing/decisions/0028).
  *
- * <p>A filter is a mark if it asks for private DAX memory in a core dump, but not for ordinary
- * private memory. Nobody wants such a dump, and HotSpot changes neither bit. See core(5). The
- * commands of one release start the agents of others, so these bits never change.
+ * <p>The mark asks to dump private DAX memory but not ordinary private memory. Nobody wants that,
+ * and HotSpot changes neither bit. The bits never change, since one release's commands start the
+ * agents of others.
  */
 public final class TrialMark {
 
-  /** The file with this process's core dump filter, a bit mask in hexadecimal digits. */
+  /** The file with this process's core dump filter, a hexadecimal bit mask. */
   public static final String OWN_FILTER = "/proc/self/coredump_filter";
 
   /**
@@ -35,8 +35,8 @@ public final class TrialMark {
   private TrialMark() {}
 
   /**
-   * Returns an opt-out if this process's {@code coredump_filter} shows that the command {@code
-   * preview} or {@code verify} has started it; otherwise an empty list.
+   * Returns an opt-out if this process's {@code coredump_filter} has the mark of {@code preview} or
+   * {@code verify}; otherwise an empty list.
    */
   public static List<Statement> ofThisProcess() {
     return in(new File(OWN_FILTER));

@@ -6,8 +6,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the keys that people type into arguments and files with the known ones, and names those
- * that match none. A start without such settings never loads this class.
+ * Matches the keys that people type into arguments and files with the known keys. A start without
+ * such settings never loads this class.
  */
 public final class TypedKeys {
 
@@ -26,7 +26,7 @@ public final class TypedKeys {
     return null;
   }
 
-  /** Returns whether two names have the same letters and digits, in any case. */
+  /** Returns whether two names are equal, ignoring case and everything but letters and digits. */
   public static boolean isLike(String given, String name) {
     int i = 0;
     int j = 0;
@@ -57,15 +57,18 @@ public final class TypedKeys {
         || key.equals(Key.PRIVACY);
   }
 
-  /** Returns the error text for an unknown key, with the key that was probably meant. */
+  /**
+   * Returns the error text for an unknown key, with the key that was probably meant or else all
+   * valid keys.
+   */
   static String unknown(String typed, String[] keys) {
     return "is not known" + NearestKey.hint(typed, List.of(keys));
   }
 
   /**
-   * Returns a typed key in a form that is safe to log. Text that does not look like a key is not
-   * repeated: it may be a path, or a password with a comma. The result is in lower case, since
-   * start scripts search the output for words in upper case.
+   * Returns a typed key in lower case for the log, since start scripts search the output for
+   * upper-case words. Text that does not look like a key yields "(not a name)": it may be a path or
+   * part of a password.
    */
   static String shown(String typed) {
     return typed.matches("[A-Za-z_-]{1,30}") ? typed.toLowerCase(Locale.ROOT) : "(not a name)";
