@@ -4,12 +4,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The only class of the agent that every class of the host application can see: JBoss Modules and
- * Equinox let {@code java.lang} through and nothing else.
+ * The class through which instrumented code and the command line reach the agent. It is in {@code
+ * java.lang}, the only package that JBoss Modules and Equinox show to every class.
  *
- * <p>An instrumented method calls {@link #signal}, which passes the values to the agent's {@code
- * DispatcherBridge} through JDK interfaces. No error behind the call reaches the host. The
- * existence of this class also shows other copies of the agent that one is active.
+ * <p>No error of the agent passes through it to the host application. Its existence also shows
+ * other copies of the agent that one is active.
  */
 public final class UsageTelemetryDispatcher
     implements BiConsumer<BiConsumer<Integer, Object[]>, Consumer<String>>,
@@ -22,17 +21,17 @@ public final class UsageTelemetryDispatcher
   private static volatile Consumer<String> answerer;
 
   /**
-   * The counter of each hook, indexed by the hook's number. The array is replaced whenever a
-   * counting hook is added to a class.
+   * The counter of each counting hook, indexed by the hook's number. The array is replaced for each
+   * new counting hook.
    */
   private static volatile BiConsumer<Object, Object>[] counters;
 
   private UsageTelemetryDispatcher() {}
 
   /**
-   * Registers the agent's callbacks for instrumented methods and for queries from the command line.
-   * Only the agent can create an instance, since {@code java.lang} is open to it alone. Method
-   * handles would load 4 more classes in each server.
+   * Registers the agent's callbacks for instrumented methods and for the command line's questions.
+   * Only the agent can create an instance to call this, since {@code java.lang} is open to it
+   * alone. Registering through method handles would load 4 more classes.
    */
   @Override
   public void accept(BiConsumer<Integer, Object[]> receive, Consumer<String> answer) {
@@ -40,17 +39,16 @@ public final class UsageTelemetryDispatcher
     answerer = answer;
   }
 
-  /** Replaces the counters, which are indexed by the number of their hook. */
   @Override
   public void accept(BiConsumer<Object, Object>[] all) {
     counters = all;
   }
 
   /**
-   * Counts one call. Instrumented code calls this for a counting hook; unlike {@link #signal}, it
-   * allocates nothing.
+   * Counts one call of an instrumented method, for the hook with this number. Unlike {@link
+   * #signal}, it allocates no array.
    *
-   * @param taken the value whose text selects the counter, or the amount to add; may be null
+   * @param taken the value that selects the counter, or the amount to add; may be null
    * @param tested the value that the hook's condition tests, or null
    */
   public static void count(Object taken, Object tested, int hook) {
@@ -65,11 +63,10 @@ public final class UsageTelemetryDispatcher
   }
 
   /**
-   * Called by instrumented code, for a hook without a condition.
+   * Called by instrumented code to fire the hook with this number, if it has no condition.
    *
-   * @param captured the value that the hook captures, which may be null
+   * @param captured the value that the hook captures; may be null
    * @param host the instrumented class
-   * @param hook the hook's number
    */
   public static void signal(Object captured, Class<?> host, int hook) {
     try {
@@ -80,7 +77,10 @@ public final class UsageTelemetryDispatcher
     }
   }
 
-  /** Called by instrumented code, for a hook with a condition on a second value. */
+  /**
+   * Called by instrumented code for a hook with a condition, which the agent checks on {@code
+   * tested}.
+   */
   public static void signal(Object captured, Object tested, Class<?> host, int hook) {
     try {
       pass(hook, host, captured, tested);
@@ -97,12 +97,10 @@ public final class UsageTelemetryDispatcher
   }
 
   /**
-   * Passes a question of the command line to the agent. The command line attaches to this JVM,
-   * which only the same user can do, and {@code entry.Question} calls this method because it cannot
-   * see the agent's other classes.
+   * Passes a question of the command line, which has attached to this JVM, to the running agent.
+   * {@code entry.Question} calls this since it cannot see the agent's other classes.
    *
-   * @param question {@code WORD:FILE}, where the file receives the answer and stays empty if there
-   *     is none
+   * @param question {@code COMMAND:FILE}; the file stays empty if there is no answer
    */
   public static void ask(String question) {
     try {

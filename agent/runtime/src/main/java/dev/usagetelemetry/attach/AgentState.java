@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The {@code state} in the agent's answer to a command such as {@code status}. Each constant's text
- * is part of the output of {@code --json}, and so never changes. The package {@code entry}, which
- * cannot use this enum, writes the first three texts itself.
+ * The {@code state} in the agent's answer to a command such as {@code status}. The texts are part
+ * of the {@code --json} output and must not change. The package {@code entry} cannot use this enum,
+ * and repeats the first three.
  */
 public enum AgentState {
   NO_AGENT("no agent"),

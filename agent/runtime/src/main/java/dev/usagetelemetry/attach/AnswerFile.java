@@ -9,10 +9,9 @@ import java.util.regex.Pattern;
 /**
  * Writes the agent's answer into the file that the command line has created for it.
  *
- * <p>Under a SecurityManager, the agent may write where the server's code may not, and any code can
- * make the agent write an answer. So the agent writes only to a file that exists, is empty, is not
- * a link, and has a name like those from the command line. It appends, so that nothing is lost if
- * somebody replaces the file at that moment.
+ * <p>Any code can trigger an answer, and under a SecurityManager the agent may write where that
+ * code may not. So it writes only to an existing empty file that is no link and has the expected
+ * name. It appends, so that nothing is lost if somebody replaces the file meanwhile.
  */
 public final class AnswerFile {
 
@@ -20,7 +19,10 @@ public final class AnswerFile {
 
   private AnswerFile() {}
 
-  /** Writes an answer, or does nothing if the file was not created for it. */
+  /**
+   * Writes the agent's answer for the command line. Does nothing unless the path is an existing
+   * empty file that is no link and is named like an answer file.
+   */
   public static void write(String path, String answer) throws IOException {
     var file = new File(path);
     if (NAME.matcher(file.getName()).matches()

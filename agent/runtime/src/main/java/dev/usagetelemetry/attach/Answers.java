@@ -24,8 +24,8 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Answers a command line that attaches to this JVM: {@code preview} shows the message that would be
- * sent now, {@code explain} how it is made, {@code status} the outcome of the last message. An
- * answer contains no value that the HTTP request could not contain.
+ * sent now, {@code explain} how it is made, {@code status} the consent and the last outcome. An
+ * answer reveals no value of the server that a message could not contain.
  */
 public final class Answers {
 
@@ -39,9 +39,9 @@ public final class Answers {
   private final @Nullable Telemetry telemetry;
 
   /**
-   * Creates the responder, which answers from the state of the running agent.
+   * Creates the responder to the command line's questions.
    *
-   * @param telemetry null until a server has started
+   * @param telemetry null until the agent's reporting thread has started
    */
   public Answers(AgentContext context, @Nullable Telemetry telemetry) {
     this.context = context;
@@ -49,9 +49,9 @@ public final class Answers {
   }
 
   /**
-   * Writes the answer to a question into the file that the command line has created.
+   * Writes the answer to a question of the command line into a file.
    *
-   * @param question {@code WORD:FILE}
+   * @param question {@code COMMAND:FILE}, where the command is status, preview or explain
    */
   public void writeAnswerTo(String question) {
     try {
@@ -89,8 +89,8 @@ public final class Answers {
     if (!unfollowed.isEmpty()) {
       answer.writeStringProperty("unfollowed", String.join(", ", unfollowed));
     }
-    // As a side effect, this rereads the system properties, so that an opt-out which the server has
-    // set since the last message counts.
+    // Listing the ignored settings also rereads the system properties, so that an opt-out which the
+    // server has just set counts.
     writeIgnored(context.ignoredSettings(), answer);
     if (server == null) {
       if (DormantAnswer.countsAnyServer(context.settings())) {
@@ -165,9 +165,8 @@ public final class Answers {
   }
 
   /**
-   * Forces a garbage collection, so that a preview already lacks the objects that the server has
-   * released, as tomorrow's report would. This pauses the server like any full collection, but only
-   * when a person runs the command.
+   * Forces a garbage collection, so that a preview lacks the objects that the server has released,
+   * as a later report would. This pauses the server, but only when a person runs a command.
    */
   private static void collectGarbage() {
     System.gc();

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * Measures what the agent has cost in this JVM so far, in classes, processor time and bytes sent,
- * for the command {@code explain}.
+ * Measures the agent's cost in classes, processor time and bytes sent, for the command {@code
+ * explain}.
  */
 final class Cost {
 
@@ -20,9 +20,8 @@ final class Cost {
   private Cost() {}
 
   /**
-   * Adds to the answer the number of loaded classes of the agent and its libraries, the CPU
-   * milliseconds of its permanent thread (without the short-lived reader threads), and the bytes
-   * that the endpoint accepted.
+   * Adds the agent's cost to the answer: its loaded classes including libraries, the CPU
+   * milliseconds of its permanent thread, and the bytes of the messages that the endpoint accepted.
    */
   static void addTo(
       JsonGenerator answer, Instrumentation instrumentation, @Nullable TelemetryStatus status) {
@@ -40,8 +39,8 @@ final class Cost {
   }
 
   /**
-   * Returns the CPU milliseconds of the agent's thread, or -1 if the JVM does not report them. Adds
-   * up all threads with its name, since a second such thread writes log lines and may be stuck.
+   * Returns the CPU milliseconds of the agent's thread, or -1 if it does not run or the JVM cannot
+   * measure it. Adds up all threads of that name, since one that writes log lines has it too.
    */
   private static long ofOurThread() {
     ThreadMXBean threads;

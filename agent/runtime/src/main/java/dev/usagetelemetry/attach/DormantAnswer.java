@@ -16,13 +16,13 @@ import tools.jackson.core.json.JsonFactory;
 /**
  * Answers the command line for an agent that has seen no server, without starting the agent. It
  * reads the settings, so that the command line recommends none that is already set, and can name
- * those that were set after premain and are ignored.
+ * those that were set too late to apply.
  */
 public final class DormantAnswer implements BiFunction<String, Map<String, String>, String> {
 
   /**
-   * The JSON key by which an agent that has seen no server tells the command line that this JVM
-   * would report, even without a profile, once it listens on a port.
+   * The JSON key that tells the command line that this JVM would report once it listens on a port,
+   * even without a profile.
    */
   public static final String UNKNOWN_SERVERS = "unknownServers";
 
@@ -30,7 +30,7 @@ public final class DormantAnswer implements BiFunction<String, Map<String, Strin
   public DormantAnswer() {}
 
   /**
-   * Returns the answer as JSON.
+   * Returns the JSON answer to the command line for an agent that has seen no server.
    *
    * @param arguments the agent's arguments
    * @param properties the agent's system properties, as they were in premain

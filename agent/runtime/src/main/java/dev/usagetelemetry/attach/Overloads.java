@@ -22,8 +22,8 @@ final class Overloads {
   }
 
   /**
-   * Returns a hint that lists the other overloads of a hook's method, to append to the hook's
-   * state; empty if there are none.
+   * Returns a hint such as "; the class also has start(int)" that lists the overloads which a hook
+   * does not match; empty if there are none or the class is not loaded.
    */
   String describeOthers(Hook hook) {
     for (var type : loaded) {

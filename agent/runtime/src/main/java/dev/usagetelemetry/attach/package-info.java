@@ -1,4 +1,4 @@
-/** Answers questions from a command line that has attached to the JVM, by way of a file. */
+/** Answers the questions of a command line that has attached to the JVM, by writing to a file. */
 @NullMarked
 package dev.usagetelemetry.attach;
 

@@ -40,9 +40,9 @@ final class Forwarders {
   }
 
   /**
-   * Returns whether a compiler-generated instance method forwards to another class's method with
-   * the same parameters, as for one inherited from a non-public class or a trait. Each call of that
-   * method on an object of this class then goes through the forwarder.
+   * Returns whether a compiler-generated instance method only passes its parameters on to a method
+   * of another class, such as one inherited from a non-public class or a trait. A hook in such a
+   * forwarder sees each call on an object of its class.
    */
   boolean inherits(MethodCode forwarder, MethodName target) {
     var own = forwarder.name();
@@ -79,8 +79,9 @@ final class Forwarders {
   }
 
   /**
-   * Returns whether an annotation marks the method as generated. Kotlin puts {@code JvmOverloads}
-   * on the original method too, but only the original is the target of a {@code $default} method.
+   * Returns whether a Groovy or Kotlin annotation marks the method as generated. Kotlin puts {@code
+   * JvmOverloads} on the original method too, which is excluded because a {@code $default} method
+   * calls it.
    */
   private boolean isMarkedAsAdded(MethodCode method) {
     return method.annotations().contains("groovy.transform.Generated")

@@ -25,7 +25,7 @@ public final class MethodCode extends MethodVisitor {
   private final MethodName name;
   private final int access;
 
-  /** The number of local variables that hold {@code this} and the arguments. */
+  /** The number of local variable slots that hold {@code this} and the arguments. */
   private final int parameterSlots;
 
   private final Set<String> annotations = new HashSet<>();
@@ -73,26 +73,26 @@ public final class MethodCode extends MethodVisitor {
     return annotations;
   }
 
-  /** Returns the methods that this method calls, in the order of its instructions. */
   public List<MethodName> calls() {
     return calls;
   }
 
-  /** Returns the methods that this method calls before its first branch, and so in every run. */
+  /**
+   * Returns the methods that this method calls before its first branch, and so in every run that
+   * does not throw.
+   */
   public List<MethodName> certainCalls() {
     return calls.subList(0, callsBeforeFirstBranch);
   }
 
   /**
-   * Returns the methods that this method calls as {@code super.method()} before its first branch.
+   * Returns the {@code super.method()} calls and the calls of other classes' constructors that this
+   * method makes before its first branch.
    */
   public List<MethodName> certainSuperCalls() {
     return superCalls;
   }
 
-  /**
-   * Returns the names of the interfaces that this method's lambdas and method references implement.
-   */
   public Set<String> typesOfLambdas() {
     return typesOfLambdas;
   }
@@ -122,17 +122,15 @@ public final class MethodCode extends MethodVisitor {
     return hasLines;
   }
 
-  /**
-   * Returns whether this is a Kotlin inline function, whose body the compiler copies into its
-   * callers.
-   */
   boolean isInline() {
     return isInline;
   }
 
   /**
-   * Returns whether the compiler has turned a tail call into a loop. In a language whose parameters
-   * are constant, assigning the parameters and jumping back can only come from a recursive call.
+   * Returns whether the compiler has turned this method's tail recursion into a loop.
+   *
+   * @param hasConstantParameters whether the language forbids assigning to parameters, as Kotlin
+   * and Scala do, so that assigning one and jumping back proves a recursive call
    */
   boolean isTailRecursive(boolean hasConstantParameters) {
     return catchesGroovyTailCall || (hasConstantParameters && jumpsBackWithNewArguments);
@@ -248,8 +246,8 @@ public final class MethodCode extends MethodVisitor {
       Label start,
       Label end,
       int index) {
-    // Kotlin marks an inline function with a variable of this name. A caller has such a marker too,
-    // but only for the part that was copied into it.
+    // Kotlin marks an inline function with a local variable of this name that lasts to the method's
+    // end. In a caller, such a variable covers only the inlined code.
     isInline |=
         variable.equals("$i$f$" + name.name())
             && index == parameterSlots

@@ -21,10 +21,7 @@ public record MethodName(String owner, String name, String descriptor) {
     return name.equals(CONSTRUCTOR);
   }
 
-  /**
-   * Returns the parameter part of the method's descriptor, with its parentheses, as a hook stores
-   * it.
-   */
+  /** Returns the parameter part of the method's descriptor, such as {@code (IJ)}. */
   public String parameters() {
     return descriptor.substring(0, descriptor.indexOf(')') + 1);
   }
@@ -34,7 +31,7 @@ public record MethodName(String owner, String name, String descriptor) {
   }
 
   /**
-   * Returns the phrase with which a profile would hook this method: {@code entry of
+   * Returns the phrase with which a profile would hook this method, such as {@code entry of
    * a.B.start(int)}.
    */
   public String phrase(Hook.Point point) {

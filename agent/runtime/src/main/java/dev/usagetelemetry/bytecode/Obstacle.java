@@ -1,8 +1,8 @@
 package dev.usagetelemetry.bytecode;
 
 /**
- * The reasons why a hook in a compiled method would not fire exactly once for each call in the
- * source code.
+ * The reasons why a hook is refused in a compiled method, mostly because it would not fire exactly
+ * once for each call in the source code.
  */
 public enum Obstacle {
   FORWARDER("a compiler has added that method, and calls can go past it"),

@@ -7,10 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The methods of a class that a hook is woven into, or the reason why it is refused. */
 public sealed interface Placement {
 
-  /**
-   * The hook goes into each of these methods. The list is empty if the class does not have the
-   * method.
-   */
+  /** The methods that a hook is placed in; empty if the class does not have the hooked method. */
   record At(List<Site> sites) implements Placement {}
 
   /**
@@ -20,7 +17,9 @@ public sealed interface Placement {
    */
   record Refused(Obstacle obstacle, @Nullable MethodName instead) implements Placement {
 
-    /** Returns why the hook was refused, and what to write in the profile instead. */
+    /**
+     * Returns why the hook was refused and, where possible, what to write in the profile instead.
+     */
     public String advice(Hook.Point point) {
       return instead == null
           ? obstacle.explanation()
@@ -29,11 +28,11 @@ public sealed interface Placement {
   }
 
   /**
-   * One method that gets the hook.
+   * One method that gets a hook.
    *
    * @param declared the method as its author wrote it
-   * @param body the method that holds its code, with the same first local variables; usually the
-   *     same method
+   * @param body the method that holds its code, with the same first local variables; the same
+   * method unless Kotlin has moved the code
    */
   record Site(MethodCode declared, MethodCode body) {
 

@@ -11,8 +11,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule for where a hook goes: it means the method that the author wrote, and fires once for
- * each call in the source (contributing/decisions/0031).
+ * Decides which compiled methods get a hook, so that it can fire once for each call of the method
+ * that the author wrote (contributing/decisions/0031).
  *
  * <p>It has no lambdas, since it runs while the JVM loads a class of the server.
  */
@@ -27,11 +27,10 @@ public final class SourceMethods {
   }
 
   /**
-   * Returns the methods that get a hook, or why the hook is refused. A hook that captures an object
-   * does no harm by firing twice, and a server may start through a generated forwarder such as
-   * Scala's {@code main}, so it goes into each method that it names. A counting hook, and any hook
-   * in a Kotlin coroutine, goes where it fires once for each call. A class file from before Java 5
-   * can have only counting hooks.
+   * Returns the methods that get a hook, or why the hook is refused. A hook that counts, or is in a
+   * Kotlin coroutine, goes where it fires once for each call. Any other hook goes into each method
+   * that it names: firing twice does no harm, and a server may start through a generated forwarder
+   * such as Scala's {@code main}.
    */
   public Placement placementOf(Hook hook) {
     var named = namedBy(hook);
@@ -62,8 +61,8 @@ public final class SourceMethods {
     for (var method : namedBy(hook)) {
       var target = forwarders.targetOf(method);
       if (target == null) {
-        // Of the constructors that one "new" runs, exactly one does not delegate with this(...), so
-        // only that one is hooked.
+        // If a hook names all constructors, skip those that delegate with this(...), so that it
+        // fires once for each "new".
         if (!(hook.parameters().isEmpty() && method.delegates())) {
           written.add(method);
         }
@@ -150,8 +149,8 @@ public final class SourceMethods {
   }
 
   /**
-   * Returns whether Scala has generated specialized copies of the method. A class that implements a
-   * function type has methods with such names too, but these only call the trait and do not count.
+   * Returns whether Scala has generated specialized copies of the method. Methods with such a name
+   * that only call a trait, as in a function type's implementation, do not count.
    */
   private boolean isSpecialized(MethodCode method) {
     for (var each : code.methods()) {

@@ -49,17 +49,17 @@ public final class StateMachine extends MethodVisitor {
   }
 
   /**
-   * Returns whether this call constructs the function's continuation, which happens when the
-   * function is first called and not when it is resumed.
+   * Returns whether a call of {@code owner.method} constructs the Kotlin suspend function's
+   * continuation, which happens when the function is first called and not when it is resumed.
    */
   public boolean beginsWith(String owner, String method) {
     return owner.equals(continuation) && method.equals(MethodName.CONSTRUCTOR);
   }
 
   /**
-   * Returns whether a return instruction only suspends the function.
+   * Returns whether a return instruction only suspends the Kotlin coroutine instead of ending it.
    *
-   * @param number how many return instructions precede it
+   * @param number how many return instructions precede it in the method
    */
   public boolean suspendsAt(int number) {
     return suspensions.get(number);

@@ -14,15 +14,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a field has no value, by naming the first step of its expression that yielded
- * nothing. It uses the words of the profile and never a text of the server.
+ * Explains why a field of a report has no value, by naming the step of its expression that yielded
+ * nothing. It never quotes a text of the server.
  */
 public final class Absence {
 
   /**
-   * The prefix of a key that names a valueless operand, such as {@code b} in {@code count(a, b)},
-   * in a preview's list of absent fields. It cannot clash with a field, since no field's name has a
-   * space.
+   * The prefix that marks an operand without a value, such as {@code b} in {@code count(a, b)}, in
+   * a preview's list of absent fields. The space prevents a clash with a field's name.
    */
   public static final String OPERAND = "operand ";
 
@@ -33,8 +32,8 @@ public final class Absence {
   }
 
   /**
-   * Returns why a field has no value. If the field accepts only listed words, the server may have
-   * an unlisted value, which is not quoted since it is the server's text.
+   * Returns why a report has no value for this field. If the server has a value that the profile
+   * does not list, the explanation does not quote it.
    */
   public String why(Field field) {
     if (field.kind() instanceof FieldKind.Members && !isAbsent(field.source())) {
@@ -59,8 +58,8 @@ public final class Absence {
   }
 
   /**
-   * Maps "operand EXPRESSION" to why it had no value, for each operand without which a value was
-   * still computed, such as {@code b} in {@code count(a, b)}.
+   * Returns why each operand was skipped that had no value while its expression still had one, such
+   * as {@code b} in {@code count(a, b)}. The key is then "operand b".
    */
   public Map<String, String> ofSkippedOperands() {
     var reasons = new LinkedHashMap<String, String>();
@@ -80,9 +79,8 @@ public final class Absence {
   }
 
   /**
-   * Returns why a field's source has no value. Of several alternative expressions it explains the
-   * first whose object was garbage collected, or else the last. Of several conditions it explains
-   * the first.
+   * Returns why the expressions or conditions that a field is read from yield no value. Only one of
+   * them is explained.
    */
   public String why(Source source) {
     if (source instanceof Alternatives) {
@@ -95,9 +93,9 @@ public final class Absence {
   }
 
   /**
-   * Returns why none of a field's fallback expressions has a value. Explains the first that needs a
-   * lost (as a rule, garbage collected) object, since those after it were not tried, or else the
-   * last.
+   * Returns why none of a field's fallback expressions has a value. It explains the last expression
+   * that was tried: evaluation stops early at one whose captured object is lost, as by garbage
+   * collection.
    */
   private String why(List<Expr> alternatives) {
     for (var alternative : alternatives) {

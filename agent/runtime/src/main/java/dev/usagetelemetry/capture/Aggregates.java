@@ -37,8 +37,8 @@ final class Aggregates {
   }
 
   /**
-   * Computes a sum, a minimum or a maximum. An empty sum is 0; the minimum or maximum of nothing is
-   * absent (null).
+   * Computes the sum, minimum or maximum of whole numbers. Without items, the sum is 0 and the
+   * others are null.
    */
   private static @Nullable Long number(Function function, List<Object> items) {
     @Nullable Long result = function == Function.SUM ? (Long) 0L : null;
@@ -65,8 +65,8 @@ final class Aggregates {
     for (var operand : operands) {
       var inner = elements.of(operand);
       var more = inner == null ? List.of(operand) : inner;
-      // Limit the size: thirty lets that each double the previous let would fill the host
-      // application's heap.
+      // Limit the size: thirty named expressions that each double the previous list would fill the
+      // host application's heap.
       Elements.checkLimits(items.size() + more.size());
       items.addAll(more);
     }

@@ -4,13 +4,16 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object that a hook has captured, held weakly. Numbers, booleans, characters and short strings
- * are held strongly, since nobody else may hold a boxed argument. It records when the object was
- * captured, last seen, and first found to be garbage collected.
+ * A weak reference to an object that a hook has captured, with the times when it was captured, last
+ * seen and found to be garbage collected. Boxed primitives and short strings are held strongly,
+ * since nobody else may refer to them.
  */
 final class CapturedObject {
 
-  /** A longer string is held only weakly, since it may take half of the server's memory. */
+  /**
+   * A string of more characters than this is held only weakly, since it may take much of the
+   * server's memory.
+   */
   private static final int MAX_STRONG_TEXT_LENGTH = 1_000;
 
   private final WeakReference<Object> object;
@@ -24,10 +27,6 @@ final class CapturedObject {
     this.value = isValue(object) ? object : null;
   }
 
-  /**
-   * Returns the captured object, or null once it has been garbage collected. Updates the times when
-   * it was last seen or found gone.
-   */
   @Nullable Object object() {
     var alive = value == null ? object.get() : value;
     if (alive != null) {
@@ -39,8 +38,8 @@ final class CapturedObject {
   }
 
   /**
-   * Returns whether an object is a small immutable value of a JDK type, which is safe to hold
-   * strongly.
+   * Returns whether an object is safe to hold strongly: a short string, a boolean, a character or
+   * an immutable number of the JDK.
    */
   private static boolean isValue(Object object) {
     return object instanceof String text

@@ -10,41 +10,44 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects that the hooks of one profile have captured in this JVM, each under a name (its
- * slot). It holds them weakly, apart from single small values such as numbers; {@link Retention}
- * decides which are kept alive. It distinguishes an object that was garbage collected from one that
- * was never captured: only the latter says something about the server.
+ * The objects that the hooks of one profile have captured, each under a name (its slot). Apart from
+ * small values such as numbers, they are held weakly; {@link Retention} decides which are kept
+ * alive. A garbage collected object is distinguished from one that was never captured, since only
+ * the latter says something about the server.
  *
- * <p>The server's threads fill it, in a few instructions; the agent's threads read it.
+ * <p>The server's threads write here, and the agent's threads read.
  */
 public final class CapturedObjects {
 
   /**
-   * The captured object for each name that keeps a single object. For a name that keeps a set of
-   * started servers, the server that started last.
+   * The captured object for each name that holds a single object. If a name holds a set of started
+   * servers, this map has the server that started last.
    */
   private final Map<String, CapturedObject> singles;
 
   private final Map<String, WeakIdentitySet> sets;
 
-  /** Why a hook could not read the value that it captures or tests, by the name of its capture. */
+  /**
+   * For each captured object or counter whose hook has failed, by its name, the reason why its
+   * value is unknown.
+   */
   private final Map<String, String> unknown;
 
   /**
-   * The class whose hook fired last. Until the server has started, the agent reads through this
-   * class's loader.
+   * The instrumented class whose hook fired last. Until the server has started, the agent looks up
+   * classes and resources through its class loader.
    */
   private volatile @Nullable WeakReference<Class<?>> latest;
 
   /**
-   * The class whose hook signaled the start. The agent reads the server through this class's loader
-   * and jar.
+   * The instrumented class whose hook signaled the server's start. The agent looks up the server's
+   * classes and resources through its class loader.
    */
   private volatile @Nullable WeakReference<Class<?>> started;
 
   /**
-   * The name of the capture that holds the running server, if the profile keeps the first that
-   * starts; null before its start and after its stop.
+   * The name under which the running server is captured, if the profile keeps the first server that
+   * starts; null while no such server runs.
    */
   private @Nullable String runningSlot;
 
@@ -90,8 +93,8 @@ public final class CapturedObjects {
       }
       if (effect == Effect.DROP) {
         set.remove(object);
-        // The server has reported its stop, so forget the last started server too: otherwise the
-        // empty set would later pass for garbage collected.
+        // The object has left the set explicitly, as a server does when it stops. Forget the last
+        // started server too, or an empty set would later pass for garbage collected.
         singles.remove(hook.slot());
       } else {
         set.add(object);
@@ -108,16 +111,16 @@ public final class CapturedObjects {
   }
 
   /**
-   * Marks a capture or a counter as unknown because its hook could not read a value, so that
-   * neither its content nor its being empty can be trusted.
+   * Records that a hook could not provide the captured object or the counter with this name, so
+   * that its value is unknown rather than absent or zero.
    */
   public void recordUnknown(String slot, String why) {
     unknown.put(slot, why);
   }
 
   /**
-   * Returns why a capture or a counter is unknown because its hook could not read a value; null if
-   * there was no such failure.
+   * Returns why the captured object or the counter with this name is unknown; null if no failure is
+   * recorded for it.
    */
   public @Nullable String whyUnknown(String slot) {
     return unknown.get(slot);
@@ -151,11 +154,10 @@ public final class CapturedObjects {
   }
 
   /**
-   * Records that one server instance stops. Returns true if the reported instance still runs, since
-   * another one has stopped, or if a queued instance takes over from it.
+   * Records that a server instance stops, and returns whether the product still runs: a different
+   * instance than the reported one has stopped, or a queued instance takes over.
    *
-   * @param stopping the object that the stop hook has captured. If it is null or of another class
-   *     than the servers, all count as stopped
+   * @param stopping the instance that stops; null or an object of another class means that all stop
    */
   public synchronized boolean runsAfterStopOf(@Nullable Object stopping) {
     var slot = runningSlot;
@@ -193,8 +195,8 @@ public final class CapturedObjects {
   }
 
   /**
-   * Returns the object captured under this name, a {@link ManyValues} if the name keeps a set, or
-   * null if there is none.
+   * Returns the object captured under this name, or a {@link ManyValues} for a set of objects; null
+   * if nothing was captured or it is lost, as by garbage collection.
    */
   @Nullable Object get(String slot) {
     var set = sets.get(slot);
@@ -206,24 +208,26 @@ public final class CapturedObjects {
   }
 
   /**
-   * Returns whether a capture has lost its content: it had too many objects to keep, or its object
-   * was garbage collected. A set of objects is not lost by becoming empty, unless it is a set of
-   * started servers and none has reported a stop: a program may drop its {@code Undertow} at once,
-   * and still serve with it.
+   * Returns whether what was captured under this name is lost, because it was garbage collected or
+   * there were too many objects. An emptied set is lost only if it held started servers and no stop
+   * was seen: a program may drop its {@code Undertow} object and still serve.
    */
   boolean isGone(String slot) {
     return isFull(slot) || findGoneObject(slot) != null;
   }
 
-  /** Returns whether a capture had too many objects to keep. How many there are is then unknown. */
+  /**
+   * Returns whether too many objects were captured under this name, so that all were dropped and
+   * their number is unknown.
+   */
   public boolean isFull(String slot) {
     var set = sets.get(slot);
     return set != null && set.isFull();
   }
 
   /**
-   * Returns the entry (with its timestamps) of the object captured under this name if that object
-   * has been garbage collected; otherwise null.
+   * Returns the entry, with its timestamps, of the object captured under this name if it has been
+   * garbage collected; otherwise null.
    */
   @Nullable CapturedObject findGoneObject(String slot) {
     var set = sets.get(slot);
@@ -235,8 +239,8 @@ public final class CapturedObjects {
   }
 
   /**
-   * Returns whether this very object was captured under this name: alone, in a set, or as a server
-   * that waits to take over from the running one.
+   * Returns whether this very object (by identity) is captured under this name. A server that is
+   * queued to take over from the running one counts too.
    */
   public boolean holds(String slot, @Nullable Object object) {
     if (object == null) {

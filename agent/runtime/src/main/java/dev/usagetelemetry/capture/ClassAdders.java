@@ -5,9 +5,9 @@ import java.security.PrivilegedAction;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Caches the counter for each class, for a hook that counts by class, without keeping any class
- * alive. A class that the profile does not list counts as its superclass if it is a generated
- * proxy, and otherwise as unlisted.
+ * Caches the counter for each class, for a hook that counts calls by the class of a value, without
+ * keeping any class alive. A generated proxy class that the profile does not list counts as its
+ * superclass.
  */
 final class ClassAdders extends ClassValue<LongAdder> {
 
@@ -18,7 +18,7 @@ final class ClassAdders extends ClassValue<LongAdder> {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // A LongAdder has only identity.
+  @SuppressWarnings("ReferenceEquality") // Adders are compared by identity on purpose.
   protected LongAdder computeValue(Class<?> type) {
     var adder = counter.of(type.getName());
     var parent = type.getSuperclass();

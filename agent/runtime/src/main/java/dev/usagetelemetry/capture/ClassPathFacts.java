@@ -17,21 +17,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads properties files and manifests in a server's jars. The JVM puts each agent's jar on the
- * class path, and this agent's jar names the versions of its own libraries. So this class skips
- * every copy of this agent, whatever its file is called.
+ * Reads properties files and manifests in a server's jars. It skips every jar of this agent, which
+ * is on the class path too and names the versions of the agent's own libraries.
  */
 final class ClassPathFacts {
 
   /**
-   * A larger file is no manifest or properties file, and might fill the host application's heap.
+   * The size limit for a manifest or properties file. A larger file is ignored, since it might fill
+   * the host application's heap.
    */
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   /**
-   * Matches the URL of an application's own classes inside its jar, war or folder, which have no
-   * manifest beside them. Spring Boot before 3.2 separates the archive from the inner path with
-   * {@code !/}, later versions with {@code /!}, and Tomcat with a star.
+   * Matches the URL of the classes folder inside an application's jar, war or directory. The
+   * archive's path ends with {@code !/} in Spring Boot before 3.2, with {@code /!} in later
+   * versions, and with a star in Tomcat.
    */
   private static final Pattern APPLICATION =
       Pattern.compile(
@@ -42,8 +42,8 @@ final class ClassPathFacts {
   private ClassPathFacts() {}
 
   /**
-   * Reads an entry of a properties file through the class loader of a class of the server; null if
-   * it is missing or unreadable.
+   * Returns the value of a key in a properties file that the class loader of {@code near} finds;
+   * null if the key is missing, or the file is missing, unreadable or too large.
    */
   static @Nullable String resource(Class<?> near, String path, String key) {
     var loader = near.getClassLoader();
@@ -63,7 +63,10 @@ final class ClassPathFacts {
     }
   }
 
-  /** Opens the first resource of this name outside the agent; null if there is none. */
+  /**
+   * Opens the first resource of this name that is not in a jar of this agent; null if there is
+   * none.
+   */
   private static @Nullable InputStream open(ClassLoader loader, String path) throws IOException {
     var first = loader.getResource(path);
     if (first == null || !isInAgent(first)) {
@@ -179,8 +182,8 @@ final class ClassPathFacts {
   }
 
   /**
-   * Reads the manifest of a jar inside a jar, through the server's own URL handler, which came with
-   * the class's location.
+   * Reads the manifest of a jar inside a jar through the URL's own handler, which the server
+   * provides; null unless the jar is local.
    */
   private static @Nullable Manifest nested(URL jar) throws IOException {
     var address = jar.toString();

@@ -5,13 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps objects alive only as long as a class lives. A {@link ClassValue} stores its values in the
- * class itself, so the agent has no strong reference to the object, and an undeployed application
- * is collected together with its objects. Not thread-safe.
+ * Keeps objects alive only as long as a class lives. A {@link ClassValue} stores them in the class
+ * itself, so an undeployed application is collected together with its objects. Not thread-safe.
  */
 final class ClassScopedObjects extends ClassValue<Map<String, Object>> {
 
-  /** The class in which each object is stored, by the object's key. */
+  /** For each key, the class in whose {@link ClassValue} entry the object is stored. */
   private final Map<String, WeakReference<Class<?>>> owners = new HashMap<>();
 
   @Override

@@ -14,9 +14,9 @@ final class Comparing {
   private Comparing() {}
 
   /**
-   * Returns whether two values are equal. Numbers, durations and instants are compared by numeric
-   * value, whatever their types. If either value is a string or has a URL, their texts are
-   * compared. All else uses {@code equals}.
+   * Returns whether two values are equal for a profile's expression. Numbers, durations and
+   * instants are compared numerically, the last two in seconds. If either value is a string or
+   * holds a URL, their texts are compared.
    */
   static boolean equal(Object one, Object other) {
     var a = Numbers.of(one);
@@ -31,8 +31,8 @@ final class Comparing {
   }
 
   /**
-   * Returns whether a value is a URL, or a container with a URL directly in it. Such values must
-   * not be compared with {@code equals}, for which the JDK looks up their hosts in the DNS.
+   * Returns whether a value is a URL, or has one directly among its elements (of a map, its
+   * values). {@code equals} must be avoided then, since it looks up the URL's host in the DNS.
    */
   static boolean hasUrl(@Nullable Object value) {
     if (value instanceof URL) {
@@ -48,11 +48,11 @@ final class Comparing {
   }
 
   /**
-   * Returns the text by which a profile compares a value: the name of an enum constant, or the
-   * result of {@code toString}. Only {@code report.Gate} decides what of it may be sent.
+   * Returns the name of an enum constant, or else the result of {@code toString}. The text is
+   * unfiltered: {@code report.Gate} decides what may be sent.
    *
-   * @throws ReadingFailed if it is a container of many or nested elements, whose text may be larger
-   *     than the server's heap
+   * @throws ReadingFailed for a collection or map with over 100 or with nested elements, whose text
+   * may be larger than the server's heap
    */
   static String text(Object value) {
     if (value instanceof Enum<?> constant) {

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches the configuration of Spring, Micronaut and MicroProfile applications for certain
- * property names, such as opt-outs. It goes through each property source itself, since the
- * frameworks differ in spellings, empty values and precedence.
+ * property names, such as opt-outs. It reads each property source, since the frameworks differ in
+ * spellings, empty values and precedence.
  *
- * <p>Doing this with profile expressions would load twice as many classes while a server starts
+ * <p>Profile expressions would load twice as many classes for this while a server starts
  * (contributing/decisions/0026).
  */
 public final class Configurations {
@@ -57,11 +57,11 @@ public final class Configurations {
   private final List<String> usualNames;
 
   /**
-   * Creates the search.
+   * Creates a search for configuration properties.
    *
    * @param isSought tests whether a property name is wanted
-   * @param usualNames the names to query in sources that cannot list their names, such as JNDI
-   * @param opener opens the package of a class to this code
+   * @param usualNames names to query directly, since some sources, such as JNDI, cannot list theirs
+   * @param opener opens the package of a class for reflection
    */
   public Configurations(
       Predicate<String> isSought, List<String> usualNames, Consumer<Class<?>> opener) {
@@ -71,9 +71,9 @@ public final class Configurations {
   }
 
   /**
-   * Returns each value that any source has for a wanted name, whether or not another source
-   * overrides it. Call it on a thread of its own: it sets the context class loader, by which a
-   * servlet container knows whose JNDI entries are meant.
+   * Returns each value that an application's configuration has for a wanted property name, even an
+   * overridden one. Call it on a thread of its own: it sets the context class loader, by which a
+   * servlet container selects the JNDI entries.
    *
    * @return empty if the application has ended
    * @throws ReadingFailed if the object is no configuration, or the framework fails
@@ -98,8 +98,8 @@ public final class Configurations {
         }
       }
     }
-    // Add the standard spellings last, so that the log quotes a property as the operator has typed
-    // it.
+    // Add the standard spellings of the names after those found in the configuration, so that the
+    // log quotes a property as the operator typed it.
     for (var name : usualNames) {
       addIfSought(name, names);
     }
@@ -139,8 +139,8 @@ public final class Configurations {
   }
 
   /**
-   * Returns Micronaut's configuration files. Its public list has only one source for each name, and
-   * application.yml has the same name as the files beside it.
+   * Returns the property sources of Micronaut's configuration files. Its public list has only one
+   * source for each name, and several files may be named "application".
    */
   private List<?> filesOfMicronaut(Object environment) {
     if (members.field(environment, "refreshablePropertySources") instanceof List<?> files) {
@@ -172,8 +172,8 @@ public final class Configurations {
   }
 
   /**
-   * Strips a profile prefix, turning {@code %prod.name} into {@code name}. The framework then
-   * decides whether that profile is active.
+   * Strips the prefix of a MicroProfile configuration profile, turning {@code %prod.name} into
+   * {@code name}.
    */
   private static String withoutProfile(String name) {
     return name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;

@@ -4,10 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The counts of a counter or a tally.
+ * Counts that are broken down by a text, such as the name of an enum constant.
  *
- * @param byText the count for each text that occurs
- * @param others the count that belongs to none of these texts
+ * @param others the count that belongs to none of the texts in {@code byText}
  */
 public record Counted(Map<String, Long> byText, long others) {
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The counters of one profile in this JVM, by the names of their captures. */
+/** The usage counters and peak counters of one profile in this JVM, by name. */
 public final class Counters {
 
   private final Map<String, UseCounter> uses = new ConcurrentHashMap<>();
@@ -17,8 +17,8 @@ public final class Counters {
   private long periodBegan;
 
   /**
-   * Returns the use counter of a hook's capture, and creates it if needed. Uses no lambda, since a
-   * class with a counter may load while the server starts.
+   * Returns the counter that this hook adds to, and creates it if needed. Uses no lambda, since
+   * that would slow down the server's start.
    */
   UseCounter usesOf(Hook hook) {
     if (!uses.containsKey(hook.slot())) {
@@ -35,9 +35,9 @@ public final class Counters {
   }
 
   /**
-   * Returns what a hook has counted, or the peak that it has seen, since the previous message.
+   * Returns what a hook has counted, or the peak that it has seen, in the current counting period.
    *
-   * @param endsPeriod whether counting begins anew after this reading
+   * @param endsPeriod whether a new period begins after this reading
    */
   Counted read(Hook hook, boolean endsPeriod) {
     return hook.countsUses()

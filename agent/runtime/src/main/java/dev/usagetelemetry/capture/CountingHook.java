@@ -11,29 +11,29 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What woven code calls for a hook that counts. This is the agent's only code on a server's hot
- * path: it takes no lock, allocates nothing and keeps no object (contributing/decisions/0025).
+ * Counts the calls of an instrumented method. This is the agent's only code on a server's hot path,
+ * so it avoids locks and allocations, and keeps no object (contributing/decisions/0025).
  *
- * <p>One class serves all kinds of counters, since all share one call site in the dispatcher, which
- * the JIT compiler inlines only if it sees few classes there.
+ * <p>One class serves all kinds of counters, since they share one call site, which the JIT compiler
+ * inlines only if it sees few classes there.
  */
 public final class CountingHook implements BiConsumer<@Nullable Object, @Nullable Object> {
 
   /**
-   * The adder for the fast path on which each call just adds one, with no condition and no value;
-   * otherwise null.
+   * The adder for the fast path on which each call unconditionally adds one; null if the hook needs
+   * more than that.
    */
   private final @Nullable LongAdder plain;
 
   /**
-   * Set only if the hook counts each call under the enum constant that it captures, as a fast path;
-   * otherwise null.
+   * The counter for the fast path on which each call is counted under the name of a captured enum
+   * constant; null if the hook cannot use that path.
    */
   private final @Nullable UseCounter byConstant;
 
   /**
-   * Set only if the hook counts each call under the class of the value that it captures, as a fast
-   * path; otherwise null.
+   * The counters for the fast path on which each call is counted under the class of the captured
+   * value; null if the hook cannot use that path.
    */
   private final @Nullable ClassAdders byOwnClass;
 
@@ -48,8 +48,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   private final @Nullable FieldPath toTested;
 
   /**
-   * Caches that the capture after which this hook starts counting has happened. Not volatile, since
-   * a stale false only repeats the test.
+   * Caches that this hook may count now: a profile can make it wait for another hook. Not volatile,
+   * since a stale false only repeats the test.
    */
   private boolean hasBegun;
 
@@ -62,9 +62,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   /**
    * Creates the counter for one hook.
    *
-   * @param isDue tests whether the hook may count yet: a profile can make it wait until another
-   *     hook has fired
-   * @param opener opens the package of a class to this code
+   * @param isDue tests whether the hook may count yet: a profile can make it wait for another hook
+   * @param opener opens the package of a class for reflection
    */
   public CountingHook(
       Hook hook,
@@ -98,8 +97,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   }
 
   /**
-   * Returns a reader for a path of fields, or null if the hook takes the value itself, so that a
-   * server's start loads no class for reading fields.
+   * Returns a reader for the fields that a hook follows from a captured value; null if it follows
+   * none, which saves loading classes while the server starts.
    */
   private static @Nullable FieldPath path(Hook.Taken taken, Consumer<Class<?>> opener) {
     return taken.fields().isEmpty() ? null : new FieldPath(taken.fields(), opener);
@@ -109,12 +108,6 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
     return path == null ? from : path.read(from);
   }
 
-  /**
-   * Counts one call.
-   *
-   * @param taken the value that the hook captures, if it counts by that value or adds it
-   * @param tested the value that the hook's condition tests
-   */
   @Override
   public void accept(@Nullable Object taken, @Nullable Object tested) {
     if (plain != null) {
@@ -129,8 +122,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   }
 
   /**
-   * Counts a call if the hook's condition holds. If a field cannot be read, the counter becomes
-   * unknown for good, since nobody knows how many calls it misses.
+   * Counts a call if the hook's condition holds. After a failure to read a value, the count is
+   * unknown for good, since it may miss any number of calls.
    */
   private void countIf(@Nullable Object taken, @Nullable Object tested) {
     try {
@@ -179,8 +172,8 @@ public final class CountingHook implements BiConsumer<@Nullable Object, @Nullabl
   }
 
   /**
-   * Returns the amount that a call adds. Fails unless it is a Long, Integer or Short that is not
-   * negative: converting another kind of number could run the server's code.
+   * Returns the amount that a call adds to a counter. Fails unless it is a non-negative Long,
+   * Integer or Short: converting another number could run the server's code.
    */
   private static long amount(@Nullable Object value) {
     if (value instanceof Long || value instanceof Integer || value instanceof Short) {

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of a profile's counters for one report. All are read in one go. */
+/** A snapshot of a profile's counters for one report. */
 public final class Counts {
 
   static final Counts NONE = new Counts(Map.of(), null, name -> false);
@@ -19,8 +19,8 @@ public final class Counts {
   private final Predicate<String> isInThisVersion;
 
   /**
-   * Caches whether this version of the server has each counter's methods. Finding that out may read
-   * a class file, so it is done once for a report.
+   * Caches whether this version of the server has each counter's methods, since finding out may
+   * read a class file.
    */
   private final Map<String, Boolean> present = new ConcurrentHashMap<>();
 
@@ -32,13 +32,12 @@ public final class Counts {
   }
 
   /**
-   * Reads the counters.
+   * Takes a snapshot of the counters of a profile's hooks.
    *
-   * @param hooks all hooks of the profile
    * @param now in nanoseconds since the server's first start
-   * @param endsPeriod whether these counts go into a message, so that the next counts begin at zero
-   * @param isInThisVersion tests whether the server has the methods that a capture counts. If not,
-   *     its count is absent and not zero
+   * @param endsPeriod whether a new counting period begins, because these counts go into a message
+   * @param isInThisVersion tests, by a counter's name, whether the server has the counted methods.
+   * If not, the count is absent rather than zero
    */
   public static Counts read(
       Counters counters,
@@ -57,10 +56,6 @@ public final class Counts {
         : new Counts(byName, counters.period(now, endsPeriod), isInThisVersion);
   }
 
-  /**
-   * Returns the time span that these counts cover; null if this version of the server has none of
-   * the counted methods.
-   */
   @Nullable Duration period() {
     return byName.keySet().stream().anyMatch(this::isPresent) ? period : null;
   }

@@ -5,9 +5,9 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether this JVM has class loaders besides the JDK's and the agent's. Any such loader may
- * belong to an application that is undeployed later. It distinguishes only none, one and several: a
- * single loader is usually the server's own, as in an executable Spring Boot jar.
+ * Tracks whether this JVM has had no, one or several class loaders besides the JDK's and the
+ * agent's. Such a loader may belong to an application that is undeployed later, though a single one
+ * is usually the server's own, as in a Spring Boot jar.
  */
 final class CustomLoaders {
 
@@ -24,11 +24,11 @@ final class CustomLoaders {
   }
 
   /**
-   * Notes the loader of a class. Called for each class that the JVM loads, so the usual case takes
-   * no lock.
+   * Notes the loader of a class, usually without a lock, since this is called for each class that
+   * the JVM loads.
    *
    * @return whether this call has found the first or the second loader that is neither the JDK's
-   *     nor the agent's
+   * nor the agent's
    */
   boolean add(@Nullable ClassLoader loader) {
     return loader != null && !areSeveral && isCustom(loader) && !isFirst(loader) && addNew(loader);

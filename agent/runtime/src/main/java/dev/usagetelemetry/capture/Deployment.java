@@ -7,12 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * An application that is deployed in another product's server, such as a Spring application in
- * Tomcat. It never starts as a server, but its context is open, and it has its own copy of its
- * framework, whose version may differ from another application's.
+ * An application that runs inside another product's server with its own copy of a framework, such
+ * as a Spring application in Tomcat. The framework's version may differ between applications.
  *
- * @param classes only the application's own classes, since searching the whole JVM for each
- *     application takes too long
+ * @param classes only the classes that the application has loaded, since searching the whole JVM
+ * for each application takes too long
  */
 public record Deployment(CapturedObjects captured, JvmClasses classes) {
 

@@ -18,8 +18,8 @@ final class DistributorBuilds {
   private static final Pattern PLACE = Pattern.compile("file:.*/usr/share/(java|maven-repo)/.*");
 
   /**
-   * Matches the suffixes that distributors and development builds add to a version. They would be
-   * cut off before sending, so that the build would pass for the release.
+   * Matches the suffixes that distributors and development builds add to a version. They are cut
+   * off before sending, so that without a marker the build would pass for the official release.
    */
   private static final Pattern SUFFIX =
       Pattern.compile(
@@ -28,9 +28,9 @@ final class DistributorBuilds {
   private DistributorBuilds() {}
 
   /**
-   * Returns the version in the text with {@code +build} appended if a suffix or the jar's location
-   * shows a distributor's or a development build. Returns the text unchanged if neither does, or if
-   * it has no version that could be taken for a release.
+   * Returns the release version that a text begins with, plus {@code +build}, if a suffix or the
+   * jar's location shows a distributor's or a development build. Otherwise returns the text
+   * unchanged.
    *
    * @param jar the URL that the server's classes came from; empty if it is not known
    */

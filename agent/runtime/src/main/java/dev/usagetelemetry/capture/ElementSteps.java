@@ -19,8 +19,8 @@ final class ElementSteps {
   }
 
   /**
-   * Evaluates {@code [*]}: returns a container's elements or, after another {@code [*]}, the
-   * elements of each container.
+   * Evaluates {@code [*]}: returns a container's elements or, for several containers, all their
+   * elements in one list; null if there is no container.
    */
   @Nullable ManyValues elements(Object of) {
     if (!(of instanceof ManyValues many)) {
@@ -68,9 +68,9 @@ final class ElementSteps {
   }
 
   /**
-   * Wraps the results of a step that was applied to several values. Returns null if there were
-   * values but none had a result: this version of the server then lacks that member, and an empty
-   * list would be counted as a false zero.
+   * Wraps the results of reading a member from several values. Returns null if there were values
+   * but none had a result, as when this server version lacks the member: an empty list would count
+   * as a false zero.
    */
   private static @Nullable ManyValues many(List<Object> before, List<Object> after) {
     return after.isEmpty() && !before.isEmpty() ? null : new ManyValues(after);

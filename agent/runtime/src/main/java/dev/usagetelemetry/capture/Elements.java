@@ -14,17 +14,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the elements of containers: arrays, maps (their values), collections, iterables, and Scala
- * collections, which it recognizes by the names of their interfaces. Iterators, streams and
- * enumerations are not containers: reading them uses them up, and the host application may need
- * them. If a called method returns one, it is read at once.
+ * Reads the elements of containers: arrays, maps (their values), collections, a server's own
+ * iterables and Scala collections. An iterator, stream or enumeration is read only if a called
+ * method has returned it, since reading uses it up and the host application may need it.
  */
 final class Elements {
 
   /**
-   * The most elements that are read, which is more than any server has of anything worth a report.
-   * Without this limit, an endless iterator could fill the host application's heap before the
-   * reading times out.
+   * The most elements that are read from a container. Without a limit, an endless iterator could
+   * fill the host application's heap before the reading times out.
    */
   static final int MAX_ELEMENTS = 1_000_000;
 
@@ -94,8 +92,8 @@ final class Elements {
   }
 
   /**
-   * Returns the public {@code size()} of an object of a server's own class that is no standard
-   * collection; null if it has none, or is a JDK object, a text or a number.
+   * Returns the public {@code size()} of an object of a server's own class; null if it has none, or
+   * is a JDK object, a text or a number.
    */
   private @Nullable Long ownSize(Object value) {
     return PureCalls.isJdk(value.getClass())
@@ -106,9 +104,9 @@ final class Elements {
   }
 
   /**
-   * Returns whether a value can be iterated but must not count as a container: an array of
-   * characters or bytes, which is a text; a Scanner; or a JDK iterable that is no collection, such
-   * as a path, since iterating may open files, wait for input or load classes.
+   * Returns whether a value can be iterated but must not count as a container: a char or byte
+   * array, which is a text, or a JDK object such as a Path or a Scanner, whose iteration may open
+   * files, wait for input or load classes.
    */
   private static boolean isNotContainer(Object value) {
     if (value instanceof char[] || value instanceof byte[]) {
@@ -134,10 +132,6 @@ final class Elements {
     }
   }
 
-  /**
-   * Throws if the size is above the limit of a million elements, or if the current reading has
-   * timed out.
-   */
   static void checkLimits(int size) {
     ReadingFailed.throwIfCancelled();
     if (size > MAX_ELEMENTS) {

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the expressions of a profile in the server's JVM. Null means absent or, for a
  * condition, unknown.
  *
- * <p>It uses Kleene's three-valued logic: an absent value makes a comparison unknown, and unknown
- * stays unknown unless the other side of an {@code and} or {@code or} decides. So a profile never
- * guesses.
+ * <p>Conditions use Kleene's three-valued logic, so that a profile never guesses: a comparison with
+ * an absent value is unknown rather than false.
  */
 final class Evaluation implements Expr.Visitor<Object, Object> {
 
@@ -75,8 +74,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Returns null, since {@code static(a.b.C)} alone is not a value. {@link #field} and {@link
-   * #call} read the class's members.
+   * Returns null, since the expression {@code static(a.b.C)} has a value only when a field or a
+   * method of the class follows it.
    */
   @Override
   public @Nullable Object staticMembers(Expr.Static expr, @Nullable Object it) {
@@ -167,9 +166,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Calls a method that a profile names. A map's {@code get} and {@code getOrDefault} go through
-   * {@link KeyedValue} instead, since a cache may reorder itself on {@code get} while its owner
-   * iterates.
+   * Calls a method that a profile names. A map's {@code get} and {@code getOrDefault} are emulated
+   * by {@link KeyedValue}, since they could reorder a cache while its owner iterates over it.
    */
   private @Nullable Object read(Object target, String method, @Nullable Object[] arguments) {
     var key = arguments.length == 0 ? null : arguments[0];
@@ -190,8 +188,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Returns the class of an expression's value, or the value itself if it is a class; without an
-   * expression, the class that the server started with.
+   * Returns the class of an expression's value, or the value itself if it is a class; null if it
+   * has no value. Without an expression, returns the server's instrumented class.
    */
   private @Nullable Class<?> classNear(@Nullable Expr expr, @Nullable Object it) {
     if (expr == null) {
@@ -202,8 +200,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Evaluates {@code [key]}. A number selects an element by its index, or is the key of a map. A
-   * text is a key to look up in a map, or in each of several maps.
+   * Evaluates {@code [key]}: looks the key up in a map or, for a number and another container,
+   * selects a non-null element by its index. Returns null if there is no such element.
    */
   @Override
   public @Nullable Object at(Expr.At expr, @Nullable Object it) {
@@ -227,9 +225,9 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   public @Nullable Object each(Expr.Each expr, @Nullable Object it) {
     var of = value(expr.of(), it);
     var inside = of == null ? null : several.elements(of);
-    // A name may already stand for several values, as with "keep": "all". [*] then returns their
-    // elements if they are containers, which released profiles rely on, and otherwise the values
-    // themselves.
+    // A name may already stand for several values, as with "keep": "all". If none of them is a
+    // container, name[*] returns these values. Otherwise it returns their elements, which released
+    // profiles rely on.
     return inside == null && of instanceof ManyValues && expr.of() instanceof Expr.Name
         ? of
         : inside;
@@ -249,7 +247,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
       if (value != null) {
         operands.add(value);
       } else if (readings.dependsOnGoneObject(operand)) {
-        return null; // The other operands alone would give a wrong number.
+        return null; // Without a garbage collected operand, the sum or count would be wrong.
       } else {
         absent.add(operand);
       }
@@ -303,8 +301,8 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   }
 
   /**
-   * Evaluates {@code exists}: whether an expression has a value. If it has none because a captured
-   * object was garbage collected, the result is null (unknown).
+   * Returns whether an expression has a value; null (unknown) if it has none and uses a captured
+   * object that is lost, as by garbage collection.
    */
   private @Nullable Boolean exists(Expr expr, @Nullable Object it) {
     if (value(expr, it) != null) {

@@ -16,11 +16,6 @@ final class FieldPath {
   private final Step[] steps;
   private final Members members;
 
-  /**
-   * Creates the reader.
-   *
-   * @param fields the names of the fields, with dots between them; empty for the value itself
-   */
   FieldPath(String fields, Consumer<Class<?>> opener) {
     var names = fields.isEmpty() ? new String[0] : fields.split("\\.", -1);
     this.members = new Members(opener);
@@ -48,7 +43,10 @@ final class FieldPath {
 
     private final String name;
 
-    /** Caches the last lookup, since most hooks only ever see one class. */
+    /**
+     * The field that was found for the newest class, as a shortcut, since most hooks only ever see
+     * one class.
+     */
     private volatile WeakReference<@Nullable Found> last = new WeakReference<>(null);
 
     Step(String name) {

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads fields when a hook fires, on the server's own thread. It calls no methods of the server's
- * classes, since these may block, throw or call the very method that is hooked. The exception is
- * {@code getSource} of an event, which Spring overrides to narrow its type.
+ * classes, which may block, throw or call the hooked method, except {@code getSource} of an event.
  */
 public final class HookedFields {
 
@@ -33,10 +32,10 @@ public final class HookedFields {
   }
 
   /**
-   * Returns the value at the end of a path of fields; null if a field is missing.
+   * Returns the value at the end of a chain of fields; null if a field is missing or null.
    *
    * @param fields their names, with dots between them
-   * @param opener opens the package of a class to this code
+   * @param opener opens the package of a class for reflection
    */
   static @Nullable Object read(@Nullable Object from, String fields, Consumer<Class<?>> opener) {
     return Privileged.run(

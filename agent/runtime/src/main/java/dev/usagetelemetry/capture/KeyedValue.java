@@ -17,15 +17,15 @@ final class KeyedValue {
       return lookedUp(map, key);
     }
     var found = isOrdered(map) ? lookedUp(map, key) : null;
-    // If there is no result yet, call get(), except on a LinkedHashMap, which it may reorder. Even
-    // after a scan: a wrapped map may compare keys in its own way, such as ignoring case.
+    // Fall back to get() even after a scan of the entries, since a wrapped map may compare keys in
+    // its own way, such as ignoring case. Never call it on a LinkedHashMap, which it may reorder.
     return found != null || map instanceof LinkedHashMap ? found : map.get(key);
   }
 
   /**
-   * Returns whether {@code get} may reorder the map, as in a {@code LinkedHashMap} in access order.
-   * An unmodifiable wrapper may hide such a map; a synchronized wrapper at least protects the map's
-   * owner.
+   * Returns whether {@code get} might reorder the map: it is a {@code LinkedHashMap}, which may be
+   * in access order, or an unmodifiable wrapper that may hide one. A synchronized wrapper does not
+   * count, since its lock protects the map's owner.
    */
   private static boolean isOrdered(Map<?, ?> map) {
     return map instanceof LinkedHashMap
@@ -47,8 +47,8 @@ final class KeyedValue {
   }
 
   /**
-   * Finds a key by scanning the entries. Avoids {@code get}, which marks an entry of a cache as
-   * recently used.
+   * Returns the value for a key, or null, by scanning the entries. Avoids {@code get}, which marks
+   * an entry of a cache as recently used.
    */
   private static @Nullable Object lookedUp(Map<?, ?> map, Object key) {
     for (var entry : map.entrySet()) {

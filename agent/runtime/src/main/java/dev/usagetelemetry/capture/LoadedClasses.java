@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds classes that the server has loaded, but never loads one, since that could run static
- * initializers of the server.
- *
- * <p>Created for each report. Searches the JVM's list of classes once for each name.
+ * initializers. It caches its results, so each report creates a new instance.
  */
 final class LoadedClasses {
 
@@ -22,11 +20,8 @@ final class LoadedClasses {
   }
 
   /**
-   * Finds the loaded class of this name that the server sees.
-   *
-   * @param loader the loader that must see the class: it or an ancestor has defined the class, or
-   *     another loader has passed it on
-   * @return null if no such class is loaded
+   * Returns the already loaded class of this name that is visible from the given class loader; null
+   * if there is none.
    */
   @Nullable Class<?> find(String name, @Nullable ClassLoader loader) {
     var candidates = found.computeIfAbsent(name, this::named);

@@ -22,9 +22,9 @@ final class MBeans {
   private MBeans() {}
 
   /**
-   * Reads an attribute of an MBean; null if it does not exist.
+   * Reads an attribute of an MBean; null if it is missing or cannot be read.
    *
-   * @param name an exact object name, or a pattern of which the first match counts
+   * @param name an exact object name, or a pattern, of whose matches an arbitrary one is read
    */
   static @Nullable Object attribute(String name, String attribute) {
     try {

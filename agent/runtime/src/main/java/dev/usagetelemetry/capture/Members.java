@@ -15,21 +15,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads fields and calls methods by reflection, on objects whose classes the agent does not know.
+ * Reads fields and calls methods by reflection. A missing member yields null, since versions of a
+ * server differ.
  *
- * <p>It tries the least invasive way first: a public method of a public type in an exported package
- * (interfaces included, so that a JDK collection is read through {@code Map} and never opened),
- * then {@code setAccessible}, then opening the package of a server's module through
- * Instrumentation. A missing member counts as absent, since versions of a server differ.
+ * <p>It tries the least invasive way first: a public method of an exported public class or
+ * interface, then {@code setAccessible}, then opening the package of a server's module.
  */
 final class Members {
 
   private final Consumer<Class<?>> opener;
 
   /**
-   * Caches methods by class and call signature, since many elements have the same class. The cache
-   * lasts for one report, like this object. Its keys are not records, since the first {@code
-   * hashCode} of a record loads classes.
+   * Caches methods by class and call signature, since many elements have the same class. The keys
+   * are not records, since a record's first {@code hashCode} loads classes.
    */
   private final Map<Class<?>, Map<String, Optional<Method>>> methods = new ConcurrentHashMap<>();
 
@@ -40,8 +38,7 @@ final class Members {
   }
 
   /**
-   * Calls {@code info(text)} on a logger of the server; false if it has no such method. Unlike a
-   * profile's calls, this one may have side effects.
+   * Calls {@code info(text)} on a logger of the server, and returns false if it has no such method.
    */
   boolean logInfo(Object logger, String text) {
     var method = method(logger.getClass(), logger, "info", text);
@@ -57,9 +54,9 @@ final class Members {
   }
 
   /**
-   * Returns the value that was read from a field, or {@code getSource()} if that is null and the
-   * field is an event's {@code source}. Fields of JDK classes cannot be read otherwise, but a hook
-   * in a listener needs this one to learn whose event it is.
+   * Returns {@code value}, which was read from the named field, or {@code getSource()} if it is
+   * null and the field is an event's {@code source}. A hook in a listener needs that field, and
+   * fields of JDK classes are never read directly.
    */
   static @Nullable Object orSource(@Nullable Object value, Object target, String name) {
     return value == null && target instanceof EventObject event && name.equals("source")
@@ -72,8 +69,8 @@ final class Members {
   }
 
   /**
-   * Calls a method without checking it for side effects. For calls that the agent itself makes, to
-   * unwrap a value or to iterate over a container.
+   * Calls a method that the agent itself has chosen, without checking it for side effects; null if
+   * there is no such method.
    */
   @Nullable Object call(Object target, String name, @Nullable Object... arguments) {
     var method = method(target.getClass(), target, name, arguments);
@@ -91,17 +88,14 @@ final class Members {
   }
 
   /**
-   * Calls a method that a profile names.
+   * Calls a method that a profile names; null if there is no such method.
    *
-   * @throws ReadingFailed if the method may have side effects
+   * @throws ReadingFailed if the method may have side effects, or throws
    */
   @Nullable Object read(Object target, String name, @Nullable Object... arguments) {
     return read(target.getClass(), target, name, arguments);
   }
 
-  /**
-   * Calls a static method that a profile names, and refuses a method that may have side effects.
-   */
   @Nullable Object callStatic(Class<?> type, String name, @Nullable Object... arguments) {
     return read(type, null, name, arguments);
   }
@@ -173,8 +167,8 @@ final class Members {
   private @Nullable Object read(
       Class<?> start, @Nullable Object target, String name, @Nullable Object... arguments) {
     if (target == null || start == String.class) {
-      // Calls of static methods and calls on a string are not cached. For a string, whether split
-      // is allowed depends on the separator.
+      // Look the method up anew, without the cache, if it is static or called on a string. Whether
+      // String.split is allowed depends on its argument.
       var method = method(start, target, name, arguments);
       return method == null ? null : invoke(pure(method, start, arguments), target, arguments);
     }
@@ -265,8 +259,8 @@ final class Members {
   }
 
   /**
-   * Returns whether a method is a better match than the other. A bridge method loses, since its
-   * return type is less precise; otherwise the closest overload wins, as in Java.
+   * Returns whether {@code method} fits the arguments better than {@code other}. A bridge method
+   * loses, since its return type is less precise; otherwise the closer parameter types win.
    */
   private static boolean isBetter(Method method, Method other, @Nullable Object[] arguments) {
     return other.isBridge()
@@ -296,8 +290,8 @@ final class Members {
   }
 
   /**
-   * Opens a class's package for reflection, and returns whether it did. Opens only a server's
-   * modules, never the JDK's.
+   * Opens a class's package for reflection and returns true, or returns false if its module is
+   * unnamed or the JDK's.
    */
   private boolean openPackage(Class<?> type) {
     var module = type.getModule().getName();

@@ -5,17 +5,16 @@ import dev.usagetelemetry.version.PlacedVersion;
 import java.util.List;
 
 /**
- * Chooses the single version that a message reports for a library with several modules. Advisories
- * of all modules are compared with that version, so the oldest module counts: a newer version would
- * hide that a module is still vulnerable.
+ * Chooses the one version that is reported for a library with several modules. That is the oldest
+ * module's, since a newer version would hide that a module is still vulnerable.
  */
 final class ModuleVersions {
 
-  /** The placeholder that a message has for a library that runs in an unknown version. */
+  /** The version that is reported for a library whose real version is unknown. */
   private static final String UNKNOWN = "0.0.0";
 
   /**
-   * A release has three numbers. A fourth number marks a patch that was released for one module
+   * A library's release has three numbers, as in 2.13.4. A fourth marks a patch for one module
    * alone.
    */
   private static final int NUMBERS_OF_A_RELEASE = 3;
@@ -23,9 +22,8 @@ final class ModuleVersions {
   private ModuleVersions() {}
 
   /**
-   * Returns a value as a version text. If the value holds the versions of several modules of a
-   * library, the main module first, returns the oldest, or {@code 0.0.0} if they cannot be
-   * compared.
+   * Returns a value's text or, if it holds the versions of several modules of a library (the main
+   * module first), the oldest version; {@code 0.0.0} if they cannot be compared.
    */
   static String text(Object value) {
     return value instanceof ManyValues modules && !modules.items().isEmpty()
@@ -35,8 +33,8 @@ final class ModuleVersions {
 
   /**
    * Returns the oldest of a library's module versions, or {@code 0.0.0} (unknown) if they cannot be
-   * ordered or differ in their major number. 2.13.4 does not replace its patch 2.13.4.2 as the
-   * oldest.
+   * ordered or differ in their major number. A version such as 2.13.4 does not count as older than
+   * a patch 2.13.4.2 that precedes it in the list.
    */
   private static String oldest(List<String> versions) {
     if (versions.size() == 1) {
@@ -55,9 +53,8 @@ final class ModuleVersions {
   }
 
   /**
-   * Returns whether {@code patch} is {@code release} with a fourth number. Jackson's databind
-   * 2.13.4.2 belongs with the other modules of 2.13.4, which have no patch and so do not count as
-   * older.
+   * Returns whether {@code release} equals the first three numbers of {@code patch}. Jackson's
+   * databind 2.13.4.2 belongs with its other modules of 2.13.4, which got no patch.
    */
   private static boolean isPatchOf(PlacedVersion release, PlacedVersion patch) {
     return release.equals(patch.line(NUMBERS_OF_A_RELEASE));

@@ -10,10 +10,8 @@ final class Numbers {
   private Numbers() {}
 
   /**
-   * Converts a value to a number. A duration becomes its seconds, and an instant the seconds since
-   * 1970.
-   *
-   * @return null if the value is none of these
+   * Returns a number as it is, a duration as whole seconds and an instant as seconds since 1970;
+   * null for any other value.
    */
   static @Nullable Number of(@Nullable Object value) {
     if (value instanceof Duration duration) {

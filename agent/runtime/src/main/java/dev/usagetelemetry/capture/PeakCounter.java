@@ -6,15 +6,15 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /**
  * Tracks the peak of a quantity that goes up and down, such as open connections.
  *
- * <p>A single shared gauge would make all threads write to one cache line. So it counts like a
- * pool: going up takes a free permit, going down frees a held permit, and a permit is created only
- * if none is free. The number of permits is then the peak. Each thread has a slot for one permit,
- * where it goes up and down without disturbing other threads (contributing/decisions/0025).
+ * <p>A shared gauge would make all threads write to one cache line. So this works like a pool:
+ * going up takes a free permit or creates one, and going down frees one. The number of permits is
+ * then the peak. Threads are spread over slots that hold one permit each, so that they seldom
+ * contend (contributing/decisions/0025).
  */
 final class PeakCounter {
 
   /**
-   * The state of a slot that has a free permit (one unit of the peak that is not in use now). The
+   * The state of a slot that holds a free permit (one unit of the peak that is not in use now). The
    * state is in a slot's two lowest bits; the bits above count its changes.
    */
   private static final int FREE = 1;
@@ -24,8 +24,8 @@ final class PeakCounter {
   private static final int STATE = 3;
 
   /**
-   * The distance between two slots, in longs. Each slot has two cache lines to avoid false sharing,
-   * since processors fetch them in pairs.
+   * The distance between two slots of the array, in longs. It is two cache lines to avoid false
+   * sharing, since processors fetch them in pairs.
    */
   private static final int SPACING = 16;
 
@@ -79,8 +79,9 @@ final class PeakCounter {
   synchronized long read(boolean endsPeriod) {
     var permits = created.get();
     var peak = permits - retired;
-    // Lower the peak to the current level by removing the free permits. Stop once another thread
-    // has created a permit: none was free then, so the next period has begun.
+    // To begin a new counting period, lower the peak to the current level by removing its unused
+    // units (the free permits). Stop if another thread has raised the peak meanwhile, since no
+    // permit was free then.
     while (endsPeriod && created.get() == permits && take(FREE, free)) {
       retired++;
     }

@@ -6,12 +6,12 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 
 /**
- * Refuses to read a proxy as if it were its target object. Spring, Quarkus, Hibernate and others
- * generate a subclass whose methods forward to the target, and whose inherited fields do not have
- * the target's values.
+ * Refuses to read a proxy as if it were its target. Spring, Quarkus, Hibernate and others generate
+ * a subclass whose methods forward to the target, and whose inherited fields lack the target's
+ * values.
  *
- * <p>Every generated subclass counts as a proxy, unless its library marks it as the real object.
- * The agent does not look for the target: getting it may create a bean or query a database.
+ * <p>A generated subclass counts as a proxy unless its library marks it as the real object. The
+ * target is not looked up, since that may create a bean or query a database.
  */
 final class Proxies {
 
@@ -49,9 +49,8 @@ final class Proxies {
   private Proxies() {}
 
   /**
-   * Refuses a field that a proxy has inherited, since it does not hold the target's value.
-   *
-   * @param type the class of the object
+   * Throws if {@code type}, an object's class, is a proxy that has inherited the field, which then
+   * does not hold the target's value.
    */
   static void requireOwn(Field field, Class<?> type) {
     if (field.getDeclaringClass() != type) {
@@ -60,7 +59,7 @@ final class Proxies {
   }
 
   /**
-   * Fails if the class is a proxy. A field that a proxy lacks must not count as absent, since its
+   * Throws if the class is a proxy: a field that a proxy lacks must not count as absent, since its
    * target may have it.
    */
   static void requireNoProxy(Class<?> type) {
@@ -70,9 +69,8 @@ final class Proxies {
   }
 
   /**
-   * Refuses a method that a proxy does not forward, such as a final or a private method.
-   *
-   * @param type the class of the object
+   * Throws if {@code type}, an object's class, is a proxy that does not override this method of a
+   * server's class, such as a final or private method, and so cannot forward it to its target.
    */
   static void requireForwarded(Method method, Class<?> type) {
     for (var at = type; at != null && !PureCalls.isJdk(at); at = at.getSuperclass()) {
@@ -119,8 +117,8 @@ final class Proxies {
   }
 
   /**
-   * Returns whether a subclass was generated: at run time, so that it has no class file, or by a
-   * build that marks it as synthetic or names it after its superclass.
+   * Returns whether a subclass of a non-JDK class seems generated: it is synthetic, is named after
+   * its superclass, or lacks a class file although its superclass has one or is generated too.
    */
   private static boolean isGenerated(Class<?> type) {
     var parent = type.getSuperclass();
@@ -147,9 +145,8 @@ final class Proxies {
   }
 
   /**
-   * Returns whether a class's loader has a class file for it; always false for a JDK class. Some
-   * loaders expose no class files at all, so a missing file shows that a class was generated only
-   * if its superclass has one.
+   * Returns whether a class's loader has a class file for it; always false for a JDK class. False
+   * does not prove that the class was generated, since some loaders expose no class files.
    */
   private static boolean hasClassFile(Class<?> type) {
     return !PureCalls.isJdk(type)

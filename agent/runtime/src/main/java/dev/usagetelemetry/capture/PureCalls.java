@@ -7,21 +7,19 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 
 /**
- * Refuses to call a method that may have side effects, judging by the method that reflection has
- * found. A method that returns nothing has side effects. The accessor of a field has none, whatever
- * its name. For any other method of a server, the name decides ({@link MethodNames}).
+ * Keeps profiles from calling methods that may have side effects, or that return nothing. A
+ * server's own method is judged by its name ({@link MethodNames}), unless it is a field's accessor.
  *
- * <p>The rules for JDK types also apply to a server's class that extends or implements them. If any
- * JDK type declares the method, {@link JdkReaders} has to allow it for one of these types: {@code
- * start()} of a server's own thread is {@code Thread.start()}, {@code run()} of any runnable class
- * is {@code Runnable.run()}.
+ * <p>A method that a JDK type declares must be allowed by {@link JdkReaders}, even if a server's
+ * class overrides it, as with {@code Runnable.run()}.
  */
 final class PureCalls {
 
   private PureCalls() {}
 
   /**
-   * Returns whether a class belongs to the JDK. A proxy does not, since it has a server's methods.
+   * Returns whether a class belongs to the JDK. A dynamic proxy class never does, since it has a
+   * server's methods.
    */
   static boolean isJdk(Class<?> type) {
     if (Proxy.isProxyClass(type)) {
@@ -34,12 +32,11 @@ final class PureCalls {
   }
 
   /**
-   * Refuses a method that may have side effects.
+   * Checks that a profile may call this method.
    *
    * @param receiver the class of the target object, or the class with the static method
-   * @throws ReadingFailed if the method returns nothing or a resource, if it is a JDK method that
-   *     is static or not on the allow-list, if its name is that of an action and it is no field's
-   *     accessor, or if an argument has a URL
+   * @throws ReadingFailed if the method may have side effects, returns nothing or a resource, or
+   * gets a URL, whose comparison would look up its host
    */
   static void require(Method method, Class<?> receiver, Object[] arguments) {
     if (!isReader(method, receiver)) {
@@ -73,8 +70,8 @@ final class PureCalls {
         }
       }
     }
-    // A JDK method that is not allowed is refused. Any other method is allowed if its name shows no
-    // side effect, or if it is a field's accessor.
+    // A JDK method that gets here is not on the allow-list. A server's own method is allowed if its
+    // name suggests no side effect, or if it is a field's accessor.
     return !ofTheJdk && (!hasSideEffects || isAccessor(method, receiver));
   }
 

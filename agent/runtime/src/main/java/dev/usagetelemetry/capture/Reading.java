@@ -6,16 +6,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What was read from a server for one field of a profile. Its texts are still the server's own and
- * must not be sent: {@code report.Gate} turns them into values that may be.
+ * The raw value that was read from a server for one field of a report. It must not be sent as it
+ * is: {@code report.Gate} turns it into a value that may be.
  */
 public sealed interface Reading {
 
   <R> R accept(Visitor<R> visitor);
 
-  /**
-   * Has one method for each kind of reading, so that the compiler finds a kind that is not handled.
-   */
   interface Visitor<R> {
     R whole(Whole reading);
 
@@ -97,7 +94,8 @@ public sealed interface Reading {
   }
 
   /**
-   * How often each text of the server occurs, with the vocabulary that maps these texts to tokens.
+   * How often each raw text of the server occurs, with the vocabulary that maps these texts to the
+   * fixed words that may be sent.
    */
   record Tally(Counted texts, Vocabulary vocabulary) implements Reading {
     @Override
@@ -118,7 +116,8 @@ public sealed interface Reading {
    * The versions of named items such as plug-ins, with the vocabulary that maps their names to
    * tokens (the words that may be sent).
    *
-   * @param libraries the tokens for which the profile names packages, so that advisories can apply
+   * @param libraries the tokens of those items that security advisories can apply to, since the
+   * profile names their packages
    */
   record Versions(List<Named> versions, Vocabulary vocabulary, Set<String> libraries)
       implements Reading {
@@ -133,7 +132,10 @@ public sealed interface Reading {
    */
   record Named(String name, String version) {}
 
-  /** The members of a cluster, with the vocabulary of their states. */
+  /**
+   * The members of a cluster, with the vocabulary that maps their raw states to the fixed words
+   * that may be sent.
+   */
   record Members(List<Member> members, Vocabulary vocabulary) implements Reading {
     @Override
     public <R> R accept(Visitor<R> visitor) {

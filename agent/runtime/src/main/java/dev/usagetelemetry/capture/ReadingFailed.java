@@ -9,11 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a value cannot be read: the server throws, the value has an unusable type, or the agent
- * refuses the call or runs out of time. A value that is merely absent is null instead.
+ * Thrown if a value cannot be read, as when the server throws, the type is wrong or time runs out.
+ * A value that is merely absent is null instead.
  *
- * <p>Its message contains only words of the agent and of the profile, and class names, never a text
- * of the server.
+ * <p>The message never contains a text of the server, other than class names.
  */
 public final class ReadingFailed extends RuntimeException {
 
@@ -24,25 +23,25 @@ public final class ReadingFailed extends RuntimeException {
   /**
    * Creates the exception.
    *
-   * @param reason in the agent's own words, which can follow the name of a field
+   * @param reason a phrase such as "took too long" that can follow a field's name; never a text of
+   * the server
    */
   public ReadingFailed(String reason) {
-    // Keep no cause and no stack trace: a server's exception contains names, paths and addresses.
+    // Keep no cause, since a server's exception may contain names, paths and addresses.
     super(reason, null, false, true);
     setStackTrace(new StackTraceElement[0]);
   }
 
   public static ReadingFailed wrongType(Object value, String wanted) {
-    // The name of a server's class helps a profile's author, but the agent's own class ManyValues
-    // would mean nothing to them.
+    // Name the value's class in the error, except for ManyValues, which is internal to the agent
+    // and means nothing to a profile's author.
     var what = value instanceof ManyValues ? "several values" : value.getClass().getName();
     return new ReadingFailed("was " + what + ", not " + wanted);
   }
 
   /**
-   * Wraps an exception that the server has thrown. Keeps its class name and stack trace, but
-   * neither the object nor its message. The stack trace is for the file that an operator has asked
-   * for with {@code debug}.
+   * Converts an exception that the server has thrown. Keeps only its class name and, for the
+   * operator's debug file, its stack trace.
    */
   static ReadingFailed of(InvocationTargetException thrown) {
     var exception = thrown.getTargetException();
@@ -54,7 +53,9 @@ public final class ReadingFailed extends RuntimeException {
     return failed;
   }
 
-  /** Records which step of the expression failed. Of nested steps, the innermost counts. */
+  /**
+   * Records which step of a profile's expression failed, unless a nested step is already recorded.
+   */
   ReadingFailed at(Expr failed) {
     if (step == null) {
       step = ExprText.of(failed);
@@ -76,10 +77,7 @@ public final class ReadingFailed extends RuntimeException {
     return this;
   }
 
-  /**
-   * Throws if the current thread was canceled because its reading has timed out and nobody waits
-   * for it any more.
-   */
+  /** Throws if the current thread was canceled because its reading has timed out. */
   static void throwIfCancelled() {
     if (AgentThread.isCancelled()) {
       throw new ReadingFailed("took too long");

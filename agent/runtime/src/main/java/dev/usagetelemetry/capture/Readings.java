@@ -23,12 +23,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the expressions of one profile on the objects that it has captured. Created for each
- * report, so that a {@code let} (a named expression) is read once and the report shows one moment.
+ * Evaluates one profile's expressions on its captured objects. Each report has its own instance,
+ * which caches the values of named expressions so that they are consistent.
  *
- * <p>Null means absent: a capture that has not happened, a member that this version does not have,
- * an empty Optional. It makes further steps absent, and is neither an error nor zero. An error,
- * such as a server's exception or a value of the wrong type, is a {@link ReadingFailed}.
+ * <p>Null means absent, as for a member that this server version lacks, and is neither an error nor
+ * zero. An error, such as a server's exception, is a {@link ReadingFailed}.
  */
 public final class Readings {
 
@@ -53,11 +52,11 @@ public final class Readings {
   }
 
   /**
-   * Creates the readings for one report.
+   * Creates the evaluator for one report.
    *
    * @param lets the profile's named expressions, in dependency order
-   * @param opener opens the package of a class to this code
-   * @param jvm the classes that are loaded; no class is ever loaded for a profile
+   * @param opener opens the package of a class for reflection
+   * @param jvm the classes that are already loaded, in which a profile's class names are looked up
    */
   public Readings(
       Map<String, List<Expr>> lets,
@@ -84,11 +83,10 @@ public final class Readings {
   }
 
   /**
-   * Reads the current value of a field.
+   * Reads the current value of a report's field; null if it is absent.
    *
-   * @return null if it is absent
-   * @throws ReadingFailed if the value has another type, or if it is a number or a version that was
-   *     computed from a text, which may only be compared and not sent
+   * @throws ReadingFailed if it cannot be read, has the wrong type, or is a number or a version
+   * that was computed from a text and so could reveal it
    */
   public @Nullable Reading read(Field field) {
     var reading = new TypedReadings(this, elements).of(field);
@@ -116,9 +114,9 @@ public final class Readings {
   }
 
   /**
-   * Returns whether the first alternative that has a value is true.
+   * Returns the boolean value of the first of these expressions that has a value.
    *
-   * @throws ReadingFailed if no alternative has a value, or if it is no boolean
+   * @throws ReadingFailed if none has a value, or if the value is no boolean
    */
   public boolean holds(List<Expr> alternatives) {
     var value = first(alternatives, null);
@@ -130,15 +128,14 @@ public final class Readings {
         : ReadingFailed.wrongType(value, "true or false");
   }
 
-  /** Returns the text of the first alternative expression that has a value, or null. */
   public @Nullable String text(List<Expr> alternatives) {
     var value = first(alternatives, null);
     return value == null ? null : Comparing.text(value);
   }
 
   /**
-   * Returns the texts of the elements of the first alternative expression that has a value, or its
-   * own text if it is no container; null if none has a value.
+   * Takes the value of the first of these expressions that has one, and returns the text of each of
+   * its elements, or its own text if it is no container; null if there is no value.
    */
   public @Nullable List<String> texts(List<Expr> alternatives) {
     var value = first(alternatives, null);
@@ -151,9 +148,9 @@ public final class Readings {
   }
 
   /**
-   * Returns a field's raw value; null if it is absent. If the source is a list of conditions, that
-   * is the word assigned to the first true one, or an empty text if none is true. It is null if all
-   * conditions are unknown, or if one before the match needs a garbage collected object.
+   * Returns a field's raw value; null if it is absent or unknown. For a list of conditions, the
+   * value is the word assigned to the first true one, or an empty text if some are false and none
+   * is true.
    */
   @Nullable Object read(Source source, @Nullable Object it) {
     if (source instanceof Alternatives alternatives) {
@@ -178,8 +175,8 @@ public final class Readings {
   }
 
   /**
-   * Returns the value. If it is not null, also records that it was computed without these operands,
-   * which had no value, so that the command {@code preview} can say so.
+   * Returns {@code value}. Unless it is null, also records that it was computed without these
+   * operands, so that the command {@code preview} can say so.
    */
   <T> @Nullable T despite(List<Expr> absentOperands, @Nullable T value) {
     for (var i = 0; value != null && i < absentOperands.size(); i++) {
@@ -193,20 +190,20 @@ public final class Readings {
   }
 
   /**
-   * Returns the value of the first expression that has one, or null. Stops with null at an
-   * expression whose captured object was garbage collected or not kept.
+   * Returns the value of the first expression that has one, or null. It tries no further expression
+   * after one whose captured object is lost, as by garbage collection.
    */
   public @Nullable Object first(List<Expr> alternatives, @Nullable Object it) {
     return first(alternatives, it, false);
   }
 
   /**
-   * Returns the value of the first expression that has one, or null. Stops with null at an
-   * expression whose captured object was garbage collected or not kept.
+   * Returns the value of the first expression that has one, or null. It tries no further expression
+   * after one whose captured object is lost, as by garbage collection.
    *
-   * @param canRevealText whether the value is sent as a number or a version; this then fails if it
-   *     was computed from a text, or came from an environment variable and begins like an IP
-   *     address
+   * @param canRevealText true if the value will be sent as a number or a version. It is then
+   * refused if it was computed from a text, or is from an environment variable and begins like an
+   * IP address
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {
@@ -226,8 +223,8 @@ public final class Readings {
   }
 
   /**
-   * Returns whether these expressions use a capture that was garbage collected or had too many
-   * objects, so that their value is lost and not merely absent.
+   * Returns whether any of these expressions uses a captured object that is lost, because it was
+   * garbage collected or there were too many objects to keep.
    */
   public boolean dependsOnGoneObject(List<Expr> expressions) {
     for (var capture : capturesIn(expressions)) {
@@ -278,7 +275,8 @@ public final class Readings {
   }
 
   /**
-   * Returns whether an expression uses the current element {@code it}, directly or through a let.
+   * Returns whether an expression's value depends on {@code it}, the current element of an
+   * enclosing iteration, directly or through a named expression.
    */
   boolean isOfAnElement(Expr expr) {
     if (expr instanceof Expr.Quantified quantified) {
@@ -317,7 +315,8 @@ public final class Readings {
   }
 
   /**
-   * Returns whether the name says that a logger logs nothing: {@code NullLog}, {@code NOPLogger}.
+   * Returns whether a logger's class name suggests that it logs nothing, as {@code NullLog} and
+   * {@code NOPLogger} do.
    */
   private static boolean isPlaceholder(Object logger) {
     var name = logger.getClass().getSimpleName().toLowerCase(Locale.ROOT);
@@ -340,7 +339,8 @@ public final class Readings {
   }
 
   /**
-   * Returns the counts of a counter; null if this version of the server lacks the counted methods.
+   * Returns the counts of the named counter; null if there is no such counter in this version of
+   * the server. Throws if its hook has failed.
    */
   @Nullable Counted counted(String name) {
     requireKnown(name);
@@ -348,9 +348,8 @@ public final class Readings {
   }
 
   /**
-   * Returns the value of a name in the profile: a counter's total, a captured object, or a {@code
-   * let} (named expression), which is read once per report unless it uses the current element
-   * {@code it}.
+   * Returns the value of a name in a profile's expression: a counter's total, a captured object or
+   * the result of a named expression; null if it is absent.
    */
   @Nullable Object named(String name, @Nullable Object it) {
     var let = lets.get(name);

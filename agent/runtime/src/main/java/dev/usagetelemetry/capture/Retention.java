@@ -12,13 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the single objects that a profile has captured from being garbage collected until the
- * server stops, since many programs drop their server's object once its threads run.
+ * Keeps captured objects, other than sets of them, from being garbage collected until the server
+ * stops, since many programs drop their server's object once its threads run.
  *
- * <p>No class loader may leak through this. So an object whose class is not on the class path is
- * kept only as long as its loader lives anyway ({@link ClassScopedObjects}). An object other than
- * the server itself may refer to an application that is undeployed later, so it is kept only while
- * the JVM has no class loader that could be an application's (contributing/decisions/0043).
+ * <p>No class loader may leak through this. So an object is kept no longer than its class loader
+ * lives anyway ({@link ClassScopedObjects}). An object other than the server itself is kept only
+ * while the JVM has no loader of an application that might be undeployed
+ * (contributing/decisions/0043).
  */
 public final class Retention {
 
@@ -28,10 +28,12 @@ public final class Retention {
 
   private final Set<String> stopped = new HashSet<>();
 
-  /** The hook that fired last for each capture, by profile id and slot name. */
+  /** The hook that last captured each object, by profile id and the capture's name. */
   private final Map<String, Hook> hooks = new HashMap<>();
 
-  /** The class in which each capture's hook fired last, by profile id and slot name. */
+  /**
+   * The instrumented class that last captured each object, by profile id and the capture's name.
+   */
   private final Map<String, WeakReference<Class<?>>> wovenClasses = new HashMap<>();
 
   private final Map<String, Object> onClassPath = new HashMap<>();
@@ -44,9 +46,9 @@ public final class Retention {
   }
 
   /**
-   * Keeps the object that a hook has captured from garbage collection, unless that could leak a
-   * class loader, and releases its predecessor. Call this on the thread on which the hook has
-   * fired.
+   * Protects the object that is now captured under a hook's name from garbage collection, in place
+   * of any earlier one, unless that could leak a class loader. Call this on the thread on which the
+   * hook has fired.
    */
   public synchronized void keep(CapturedObjects objects, Hook hook, Class<?> woven, Object taken) {
     if (hook.meaning() == Hook.Meaning.STARTED) {
@@ -62,9 +64,9 @@ public final class Retention {
   }
 
   /**
-   * Records whether a web application has started this server from its container's libraries. Such
-   * a server refers to the application and must not be kept alive. The signs are the thread's
-   * context class loader and the classes on its stack.
+   * Records whether a web application has started this server from its container's libraries,
+   * judging by the thread's context class loader and stack. Such a server refers to the application
+   * and must not be kept alive.
    */
   private void noteStarter(Object server, @Nullable Class<?> owner) {
     if (owner != null
@@ -78,9 +80,9 @@ public final class Retention {
   }
 
   /**
-   * Returns whether a class on the current stack comes from a class loader that may be discarded
-   * before the owner's, such as a web application's. It matches loaded classes by name, since a
-   * stack trace has only names and a {@code StackWalker} would load a dozen classes.
+   * Returns whether a class on the current stack has a class loader that may be discarded before
+   * that of {@code owner}, such as a web application's. Matches classes by name, since a {@code
+   * StackWalker} would load a dozen classes.
    */
   private boolean isCalledByApplication(Class<?> owner) {
     var callers = new HashSet<String>();
@@ -97,9 +99,8 @@ public final class Retention {
   }
 
   /**
-   * Returns whether a class loader is one that the JDK makes for reflection, or belongs to a copy
-   * of the agent. A vendor's branded jar that follows a plain jar has a second loader for its entry
-   * classes.
+   * Returns whether a class loader is one that the JDK makes for reflection, or belongs to the
+   * agent: an isolated loader, or the loader of its entry classes.
    */
   static boolean isHelper(ClassLoader loader) {
     var name = loader.getClass().getName();
@@ -110,8 +111,8 @@ public final class Retention {
   }
 
   /**
-   * Updates which captured objects are kept from garbage collection; call it after each start and
-   * each stop of a server. While a profile's server is not running, none of its objects are kept.
+   * Records that a profile's server has started or stopped. From a stop until the next start, its
+   * captured objects are not protected from garbage collection.
    */
   public synchronized void setRunning(String profile, boolean isRunning) {
     if (isRunning) {
@@ -123,8 +124,8 @@ public final class Retention {
   }
 
   /**
-   * Releases the objects that could leak an application's classes if this is a new custom class
-   * loader. Called for each class that the JVM loads.
+   * Notes the loader of each class that the JVM loads. A new loader may be an application's, so
+   * captured objects that could keep it alive are then released for garbage collection.
    */
   public void noteClassLoader(ClassLoader loader) {
     var known = loaders;
@@ -140,7 +141,8 @@ public final class Retention {
   }
 
   private void update(String key, Hook hook) {
-    // Read the object before releasing it, since there may be no other strong reference to it.
+    // Fetch the weakly held object before dropping the agent's strong reference below, which may be
+    // the only one.
     var object = Objects.requireNonNull(captured.get(hook.profile())).single(hook.slot());
     onClassPath.remove(key);
     if (inOtherLoaders != null) {
@@ -172,9 +174,9 @@ public final class Retention {
   }
 
   /**
-   * Returns the class whose loader limits how long an object may be kept: the hooked class or the
-   * object's class, whichever has the more specific loader. Null if neither loader is an ancestor
-   * of the other.
+   * Returns the class whose loader limits how long an object may be kept alive: the instrumented
+   * class or the object's class, whichever has the shorter-lived loader. Null if neither loader is
+   * sure to outlive the other.
    */
   private static @Nullable Class<?> ownerOf(Object object, Class<?> woven) {
     var owner = outlives(object.getClass().getClassLoader(), woven) ? woven : object.getClass();
@@ -182,8 +184,8 @@ public final class Retention {
   }
 
   /**
-   * Returns whether a loader lives at least as long as a class: it is the JVM's own, the class's
-   * loader, or an ancestor of that.
+   * Returns whether a loader lives at least as long as a class: it is the system loader, the
+   * class's loader, or an ancestor of either.
    */
   private static boolean outlives(@Nullable ClassLoader loader, Class<?> type) {
     return isOfTheJvm(loader) || isAtOrAbove(loader, type.getClassLoader());

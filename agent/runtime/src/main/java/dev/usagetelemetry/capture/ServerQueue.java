@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of servers that started in this JVM while another server of their product ran, oldest
- * first. Each takes over when the servers before it have stopped. Most JVMs never need this class.
+ * The servers that started while another instance of their product ran, oldest first. When the
+ * reported instance stops, the next in the queue is reported instead.
  */
 final class ServerQueue {
 
   /**
-   * A server in the queue.
+   * A server that waits to become the reported instance.
    *
-   * @param woven the class whose hook signaled the server's start
+   * @param woven the instrumented class that signaled its start
    */
   record Waiting(CapturedObject server, WeakReference<Class<?>> woven) {}
 

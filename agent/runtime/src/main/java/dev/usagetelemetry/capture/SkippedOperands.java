@@ -5,16 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The operands that had no value while the expression around them still had one, such as {@code b}
- * in {@code count(a, b)}. A message does not show that, so a preview has to.
+ * The operands that had no value while their expression still had one, such as {@code b} in {@code
+ * count(a, b)}. The command {@code preview} lists them, since a message does not show them.
  */
 final class SkippedOperands {
   private final List<Expr> operands = new ArrayList<>(0);
 
-  /**
-   * Adds an operand once. Compares by identity, since the first {@code equals} of a record loads
-   * many classes.
-   */
+  /** Adds an operand unless this very object was added before. */
   @SuppressWarnings("ReferenceEquality") // A record's equals() would load many classes.
   synchronized void add(Expr operand) {
     for (var known : operands) {

@@ -5,8 +5,8 @@ import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets the configuration (the environment) from a Spring application context, and finds out whether
- * the context is still open.
+ * Reads the environment (the configuration) of a Spring application context, and whether the
+ * context is still open.
  */
 public final class SpringContexts {
 
@@ -55,8 +55,8 @@ public final class SpringContexts {
   }
 
   /**
-   * Returns whether a context has started and is no longer active. Uses method handles, since
-   * reflection would load the types of all methods of the class.
+   * Returns whether a Spring context has started and is no longer active. Uses method handles,
+   * since reflection would load the types of all its methods.
    */
   private static boolean hasEnded(Object context, Class<?> type) {
     try {

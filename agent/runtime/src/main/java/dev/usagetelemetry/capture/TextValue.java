@@ -4,9 +4,9 @@ import dev.usagetelemetry.entry.Typed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a number or a flag that a server keeps as a text, as configurations do. No other text may
- * become a number, since enough numbers could reveal a text. So this class also detects arguments
- * that may contain a text, from which a called method could compute a number.
+ * Parses a number or a flag that a server keeps as a text, as configurations do. No other text may
+ * become a number, since enough numbers could reveal it. So this class also detects the arguments
+ * of a call that may contain a text.
  */
 final class TextValue {
 
@@ -14,9 +14,8 @@ final class TextValue {
 
   /**
    * Returns a value as a whole number: a number without its fraction, a duration or an instant as
-   * seconds, anything else by parsing its text.
-   *
-   * @return null if the text is no whole number, or if the result is outside the bounds
+   * seconds, anything else by parsing its text. Null unless the result is a whole number from
+   * {@code min} to {@code max}, inclusive.
    */
   static @Nullable Long number(Object value, int min, int max) {
     var number = Numbers.of(value);
@@ -38,12 +37,12 @@ final class TextValue {
   }
 
   /**
-   * Returns whether an argument of a call may contain a text of the server, such as a string, an
-   * address or a list of names. Booleans, enums, classes and numbers never do.
+   * Returns whether an argument of a call may contain a text of the server, such as a string or an
+   * address. Booleans, enums, classes, numbers, durations and instants never do.
    *
-   * @param toUtility whether a static method gets the argument. Only then does an object of a
-   *     server's own class count, since an instance method answers from its own state: {@code
-   *     cluster.isSuspected(member)}
+   * @param toUtility whether the called method is static. If not, an object of a server's own class
+   * does not count, since a method such as {@code cluster.isSuspected(member)} answers from its own
+   * state
    */
   static boolean mayContainText(Object argument, boolean toUtility) {
     return !(argument instanceof Boolean

@@ -114,10 +114,6 @@ final class TypedReadings {
     }
   }
 
-  /**
-   * Converts a number to a long, and a duration or an instant to its seconds. Fails for other
-   * types, a fraction or a number that is too large, since a truncated number would be wrong.
-   */
   private static Long wholeOf(Object value) {
     var number = Numbers.of(value);
     if (number == null) {
@@ -177,9 +173,8 @@ final class TypedReadings {
   }
 
   /**
-   * Returns the value of the first alternative expression that has one. For a version field, a text
-   * without a version, such as "Development Snapshot", is returned only if no later alternative has
-   * a version.
+   * Returns the value of the first of these expressions that has one, or null. For a version field,
+   * it prefers a later value with a version to a text such as "Development Snapshot".
    */
   private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
     if (!(kind instanceof FieldKind.Version)) {

@@ -10,9 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the applications whose configuration the agent has not yet been able to search for
- * opt-outs. If such an application goes away, it may have opted out, so reading fails from then
- * until the restart.
+ * Tracks the applications whose configuration has not yet been searched for opt-outs. If one ends
+ * before that, it may have opted out, so {@link #readAll} fails until the JVM restarts.
  */
 public final class UnreadApplications {
 
@@ -20,12 +19,15 @@ public final class UnreadApplications {
   private final WeakIdentitySet unread = new WeakIdentitySet();
   private final Set<Map.Entry<String, String>> found = new LinkedHashSet<>();
 
-  /** How many applications have not been read yet, including those that were garbage collected. */
+  /**
+   * How many applications' configurations have not yet been searched for opt-outs, including those
+   * of applications that are gone.
+   */
   private int unreadCount;
 
   /**
-   * Notes that these applications are about to be read, and returns those that were never tried
-   * before.
+   * Notes that these applications' configurations are about to be read, and returns the
+   * applications that are passed here for the first time.
    */
   public synchronized List<Object> track(List<Object> applications) {
     var newcomers = new ArrayList<Object>();
@@ -49,13 +51,13 @@ public final class UnreadApplications {
   }
 
   /**
-   * Reads the configuration of each application, even after one has failed. This calls the
-   * applications' code, so it must run on a thread that may hang.
+   * Reads the configuration of each application, even after one has failed. The applications' code
+   * may hang the calling thread.
    *
    * @param newcomers the applications that are tried for the first time; those that have already
-   *     ended need no reading
+   * ended need no reading
    * @param reader returns the values of one application; empty if it has ended
-   * @return all values so far, including those of earlier calls that failed or timed out
+   * @return all values that this call and earlier calls have found
    * @throws ReadingFailed if an application fails, or has gone without ever being read
    */
   public List<Map.Entry<String, String>> readAll(

@@ -3,12 +3,15 @@ package dev.usagetelemetry.capture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unwraps a value from nested wrappers, such as an Optional in a completed future in an
- * AtomicReference. An empty wrapper is an absent value. A profile never writes {@code get()}.
+ * Takes a value out of nested wrappers, such as an Optional in a completed future, so that a
+ * profile need not call {@code get()}. An empty wrapper yields null.
  */
 final class Unwrapping {
 
-  /** Deeper than anybody nests wrappers. The limit stops at a wrapper that contains itself. */
+  /**
+   * The limit on nested wrappers such as Optional, which ends the loop if a wrapper contains
+   * itself.
+   */
   private static final int MAX_DEPTH = 16;
 
   private static final WrapperTypes[] WRAPPERS = WrapperTypes.values();

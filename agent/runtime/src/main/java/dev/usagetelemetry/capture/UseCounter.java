@@ -10,23 +10,26 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often something has happened, in total and by the texts that a profile lists. It keeps
- * no other text.
+ * Counts how often something has happened, for each text that a profile lists and for all other
+ * texts together.
  *
- * <p>The sums only grow, and a period's count is the difference of two sums: resetting an adder
- * would lose what other threads add meanwhile.
+ * <p>A period's count is the difference of two running sums, since resetting an adder would lose
+ * what other threads add meanwhile.
  */
 final class UseCounter {
 
-  /** Up to this many listed texts, a linear search by identity is faster than a hash lookup. */
+  /**
+   * Up to this many texts, finding a text's counter by a linear identity search is faster than a
+   * hash lookup.
+   */
   private static final int MAX_TEXTS_FOR_LINEAR_SEARCH = 8;
 
   private final Map<String, LongAdder> listed = new ConcurrentHashMap<>();
   private final LongAdder unlisted = new LongAdder();
 
   /**
-   * The listed texts as interned strings, for a fast lookup by identity; empty if there are too
-   * many.
+   * The texts that have their own counter, interned for a fast lookup by identity; empty if there
+   * are too many.
    */
   private final String[] constants;
 
@@ -61,8 +64,8 @@ final class UseCounter {
   }
 
   /**
-   * Returns the adder for a text. Compares by identity first, since most texts are interned names
-   * of enum constants.
+   * Returns the adder for a text, or the shared adder for all texts that the profile does not list.
+   * Tries identity first, since most texts are interned names of enum constants.
    */
   @SuppressWarnings(
       "ReferenceEquality") // The identity comparison is a fast path for interned strings.

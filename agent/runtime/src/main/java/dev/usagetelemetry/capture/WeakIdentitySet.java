@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class WeakIdentitySet {
 
   /**
-   * The most objects that the set holds. Each costs the host application a weak reference until it
-   * is collected.
+   * The most objects that the set holds, since each costs the host application a weak reference.
    */
   static final int MAX_SIZE = 100_000;
 

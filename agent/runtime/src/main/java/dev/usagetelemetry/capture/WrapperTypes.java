@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Types that only wrap a value, such as Optional. The agent unwraps them, so that a profile never
- * writes {@code get()}. This package uses the table in the server's JVM; the command {@code check}
- * has only class files and looks the types up by name.
+ * Types that only wrap a value, such as Optional. The agent unwraps them, so that a profile need
+ * not call {@code get()}. The command {@code check}, which has only class files, looks them up by
+ * name.
  */
 public enum WrapperTypes {
   OPTIONAL(Optional.class, Content.ITS_ARGUMENT),

@@ -14,13 +14,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of the errors that the agent hides from the host application, for bug reports: the time,
- * what the agent was doing, and the stack traces. Exception messages are left out, since they hold
- * names, paths and addresses.
+ * The log of the errors that the agent hides from the host application, for bug reports. It has
+ * stack traces but no exception messages, which may hold names, paths and addresses.
  *
- * <p>The agent stops writing at 1 MiB, so that a frequent error does not fill the disk. It opens
- * the file for each entry, so that the file can be moved. It leaves a file alone that does not
- * begin with its own first line.
+ * <p>Writing stops at 1 MiB, so that the disk does not fill. The file is opened for each entry, so
+ * that it can be moved. A file with other content is left alone.
  */
 public final class DebugFile {
 

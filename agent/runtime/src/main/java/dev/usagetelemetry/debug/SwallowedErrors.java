@@ -24,9 +24,9 @@ public final class SwallowedErrors {
   }
 
   /**
-   * Records an error that the agent caught.
+   * Writes an error that the agent caught to the debug file, if there is one.
    *
-   * @param where what the agent was doing, in a word or two
+   * @param where what the agent was doing, in a few words
    */
   public void note(String where, Throwable failure) {
     if (file != null) {
@@ -35,8 +35,8 @@ public final class SwallowedErrors {
   }
 
   /**
-   * Returns whether a class could not be loaded because somebody has overwritten the agent's jar.
-   * The class loader has then already printed a warning.
+   * Returns whether a class could not be loaded because of an I/O error, as when somebody has
+   * overwritten the agent's jar. The class loader prints its own warning about that.
    */
   public static boolean isOfAnUnreadableJar(Throwable failure) {
     var notFound = failure.getCause();

@@ -30,9 +30,9 @@ final class AgentJar {
   private final List<String> brand;
 
   /**
-   * Reads the jar's {@code brand.properties}, in which a vendor has built settings into the jar.
+   * Reads the jar's {@code brand.properties}, which holds a vendor's built-in settings.
    *
-   * @param premain the class file of {@link Premain} in the jar
+   * @param premain the URL of {@link Premain}'s class file in the jar
    */
   AgentJar(URL premain) throws IOException {
     this.premain = premain;
@@ -41,8 +41,8 @@ final class AgentJar {
   }
 
   /**
-   * Returns a string that identifies this jar. It is not a URL, since comparing two URLs can look
-   * up a host name.
+   * Returns a string that identifies this jar. It is not a {@code URL} object, since comparing
+   * those can look up a host name.
    */
   String id() {
     return premain.toString();
@@ -59,8 +59,8 @@ final class AgentJar {
 
   /**
    * Returns the internal names of the hooked classes of the products that the vendor branded this
-   * jar for, or null if the jar is for every server. Components (libraries such as a connection
-   * pool) are left out, since they also run in other products.
+   * jar for; null if the jar is for every server. Libraries such as a connection pool are left out,
+   * since other products use them too.
    */
   Set<String> productClasses() throws IOException {
     Set<String> ids = new HashSet<>();

@@ -4,9 +4,8 @@ import java.lang.instrument.ClassFileTransformer;
 
 /**
  * The interface through which {@link Dormant}, the transformer that waits for a server, calls the
- * rest of the agent once that is loaded. As a transformer, it instruments the classes that profiles
- * hook. The implementations are in the {@link IsolatedLoader}, which shares this interface with
- * them.
+ * main part of the agent in the {@link IsolatedLoader}. As a transformer, it instruments the
+ * classes that profiles hook.
  */
 public interface AwakeAgent extends ClassFileTransformer {
 
@@ -15,27 +14,23 @@ public interface AwakeAgent extends ClassFileTransformer {
    */
   void retransformLoadedClasses();
 
-  /** Called for each class that this loader defines, hooked or not, so it must be cheap. */
+  /** Called for each class that the given loader defines, so it must be cheap. */
   default void noteClassLoader(ClassLoader loader) {}
 
-  /**
-   * Returns whether the settings allow reporting a worker (a service that listens on no port). Only
-   * then is the {@link WorkerTimer} needed.
-   */
+  /** Returns whether the settings allow reporting a worker (a service that listens on no port). */
   boolean countsWorkers();
 
   /**
-   * Starts reporting if this process is a worker (a service that listens on no port). Called once
-   * the process has run for a minute.
+   * Starts reporting if this process, which has now run for a minute, qualifies as a service
+   * without a port.
    *
    * @param startNanos the value of {@link System#nanoTime} when the agent was attached
    */
   void reportIfWorker(long startNanos);
 
   /**
-   * Notes that a vendor's branded agent jar is attached too. This copy of the agent then uses
-   * another name for its dispatcher (the class in {@code java.lang} that instrumented code calls),
-   * and leaves the usual name to the vendor's copy.
+   * Notes that a vendor's branded agent jar is attached too, so that this copy leaves it the usual
+   * name of the dispatcher (the class in {@code java.lang} that instrumented code calls).
    */
   void standBy();
 
@@ -46,8 +41,8 @@ public interface AwakeAgent extends ClassFileTransformer {
   void giveWay();
 
   /**
-   * Returns the name of the dispatcher, the class in {@code java.lang} that this copy's
-   * instrumented code calls; the usual name if it has defined none.
+   * Returns the name of the class in {@code java.lang} that this agent copy's instrumented code
+   * calls; {@code java.lang.UsageTelemetryDispatcher} by default.
    */
   String dispatcherName();
 }

@@ -65,12 +65,13 @@ final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
   }
 
   /**
-   * Instantiates {@code start.Start} in the isolated class loader and calls it through JDK
-   * interfaces, since the two class loaders share almost no other types. Its constructor takes no
-   * arguments, since JDK 18 and newer generate three classes to pass arguments by reflection.
+   * Starts the agent's main part in the isolated class loader and returns it; null if it stays off.
+   * {@code start.Start} is called through JDK interfaces, since the two loaders share few other
+   * types. Its constructor takes no arguments, since JDK 18 and newer generate three classes to
+   * pass them by reflection.
    */
   @Override
-  @SuppressWarnings("unchecked") // Start implements exactly these types.
+  @SuppressWarnings("unchecked") // The casts are safe: the class Start implements these types.
   public AwakeAgent run() throws Exception {
     BiFunction<Instrumentation, Object[], Optional<AwakeAgent>> start =
         (BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>)

@@ -10,15 +10,18 @@ import java.util.Set;
  * Runs the agent of a vendor's branded jar that was attached after an unbranded one.
  *
  * <p>The JVM takes {@link Premain} from the first jar for every {@code -javaagent} option, so the
- * vendor's jar would never run. This class loads that jar's own {@code Premain} in a separate class
- * loader, and calls it as the JVM would. So the jar may be of any release.
+ * vendor's would never run. This class calls it in a separate class loader, as the JVM would, so
+ * the jar may be of any release.
  */
 final class BrandedCopy {
 
   private final Class<?> premain;
   private final Instrumentation instrumentation;
 
-  /** The hooked classes of the vendor's products; null if the jar is branded for every server. */
+  /**
+   * The internal names of the hooked classes of the vendor's products; null if the vendor's jar is
+   * meant for every server.
+   */
   private final Set<String> productClasses;
 
   BrandedCopy(AgentJar jar, Instrumentation instrumentation)
@@ -30,10 +33,6 @@ final class BrandedCopy {
     this.productClasses = jar.productClasses();
   }
 
-  /**
-   * Passes the arguments of a {@code -javaagent} option to the branded jar's agent. The first call
-   * starts that agent.
-   */
   void premain(String arguments) throws ReflectiveOperationException {
     call("premain", arguments);
   }
@@ -49,8 +48,9 @@ final class BrandedCopy {
   }
 
   /**
-   * Returns whether the vendor's branded jar takes over from the unbranded jar when this class is
-   * loaded: it is a hooked class of the vendor's product, or the jar is branded for every server.
+   * Returns whether loading this class makes the vendor's branded jar take over from the unbranded
+   * jar. That holds for the hooked classes of the vendor's product, or for any class if the jar is
+   * for every server.
    */
   boolean claims(String internalName) {
     return productClasses == null || productClasses.contains(internalName);

@@ -17,25 +17,16 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Waits for a server: a transformer that looks up the name of each class that the JVM loads. In a
- * JVM that is not a server, the agent does nothing else.
+ * A transformer that waits for a server, by looking up the name of each class that the JVM loads.
+ * When a hooked class is loaded, it starts the main part of the agent ({@link AwakeAgent}) on the
+ * current thread. It stays registered, so that no class is missed, and passes hooked classes on.
+ * Some settings, or an earlier copy of the agent, make it start the agent at once.
  *
  * <p>In premain, it copies the system properties that are settings, since those set later may only
  * restrict the agent, and creates the {@link IsolatedLoader}, which a SecurityManager may forbid
- * later. It also checks the classes that are already loaded, as with an AOT cache or a dynamic
- * attach.
+ * later.
  *
- * <p>It starts the rest of the agent on the current thread when a hooked class is loaded, or at
- * once if {@code profiles}, {@code product} or {@code config} is set or this is a second copy of
- * the agent. It then stays registered, so that no class is missed, and passes hooked classes to the
- * {@link AwakeAgent}.
- *
- * <p>The JDK's server socket classes count as hooked if {@code unknown-servers} is set, or if a
- * distribution's defaults file might set it. With that setting, a {@link WorkerTimer} also detects
- * a service without a port.
- *
- * <p>contributing/performance.md has what this costs, and contributing/decisions/0001 why it is
- * built this way.
+ * <p>See contributing/performance.md for its cost and contributing/decisions/0001 for its design.
  */
 final class Dormant implements ClassFileTransformer {
 
@@ -43,10 +34,16 @@ final class Dormant implements ClassFileTransformer {
 
   private static final String PROPERTY_PREFIX = "usage.telemetry.";
 
-  /** The file with a Linux distribution's default settings. {@code Settings} has the same path. */
+  /**
+   * The file with a Linux distribution's default settings for the agent. The class {@code Settings}
+   * repeats this path.
+   */
   private static final String DEFAULTS_FILE = "/usr/share/usage-telemetry/defaults.properties";
 
-  /** Nearly every server loads this class when it begins to listen, and hardly any tool does. */
+  /**
+   * The JDK's server socket channel, which nearly every server loads when it begins to listen, and
+   * hardly any tool does.
+   */
   private static final String SERVER_CHANNEL = "sun/nio/ch/ServerSocketChannelImpl";
 
   private static final String UNKNOWN_SERVERS = "unknown-servers";
@@ -58,7 +55,7 @@ final class Dormant implements ClassFileTransformer {
 
   /**
    * The internal names of the classes whose loading starts the agent; null if the agent starts at
-   * once and must see every class.
+   * once and checks every class itself.
    */
   private final Set<String> names;
 
@@ -76,8 +73,8 @@ final class Dormant implements ClassFileTransformer {
   private volatile boolean woken;
 
   /**
-   * The agent of a vendor's branded jar that was attached after this plain jar; null if there is
-   * none.
+   * The agent of a vendor's branded jar that was attached after this unbranded jar; null if there
+   * is none.
    */
   private volatile BrandedCopy branded;
 
@@ -107,11 +104,11 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Registers the transformer that waits for a server. Starts the rest of the agent at once if a
-   * setting, an earlier copy of the agent or an already loaded class requires it.
+   * Registers the transformer that waits for a server. Starts the main part of the agent at once if
+   * a setting, an earlier copy of the agent or an already loaded class requires it.
    *
-   * @param allArguments the arguments of each copy of the agent so far. A mistake in this copy's
-   *     arguments keeps all copies off, so it has to be found before another copy sees a server
+   * @param allArguments the arguments of each copy so far, including this one. A further copy
+   * starts at once because a mistake in its arguments must keep all copies off
    */
   static Dormant watch(
       String arguments, Instrumentation instrumentation, List<String> allArguments) {
@@ -134,8 +131,9 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Notes that a vendor's branded jar was attached after this plain jar. From now on, this copy of
-   * the agent runs only until a class of the vendor's product is loaded.
+   * Notes that a vendor's branded jar was attached after this unbranded jar. This copy of the agent
+   * shuts down as soon as a class of the vendor's product is loaded, or at once if that jar is for
+   * every server.
    */
   synchronized void standBy(BrandedCopy copy) {
     branded = copy;
@@ -155,10 +153,6 @@ final class Dormant implements ClassFileTransformer {
     }
   }
 
-  /**
-   * Returns the running agent; null if it has not started yet, stays off, or has yielded to a
-   * vendor's jar.
-   */
   AwakeAgent agentIfAwake() {
     return agent;
   }
@@ -173,10 +167,11 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns the agent, after starting it if this process counts as a worker (a service without a
-   * port, which a policy labels). Returns null if the agent is not started or stays off.
+   * Starts the agent if this process is a worker (a service that has a service label from a policy
+   * and needs no port). Returns the running agent, even if it had started earlier, or null if none
+   * runs.
    */
-  @SuppressWarnings("unchecked") // Workers implements exactly this type.
+  @SuppressWarnings("unchecked") // The cast is safe: the class Workers implements this type.
   AwakeAgent wakeUpIfWorker() throws ReflectiveOperationException {
     if (woken) {
       return wakeUp();
@@ -189,9 +184,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether these {@code key=value} lines might turn {@code unknown-servers} on. The guess
-   * only decides whether to start the timer that detects a service without a port; the settings are
-   * parsed properly when it fires.
+   * Guesses whether these {@code key=value} lines turn {@code unknown-servers} on. The guess only
+   * starts the timer that detects a service without a port, which parses the settings properly.
    */
   private static boolean mayTurnOnUnknownServers(String lines) {
     for (String line : lines.split("\n", -1)) {
@@ -206,8 +200,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether a value contains "true", "1", "yes" or "on" anywhere: a rough test that avoids
-   * loading {@link Typed}.
+   * Returns whether a value contains "true", "1", "yes" or "on" anywhere, in any case: a rough test
+   * that avoids loading {@link Typed}.
    */
   private static boolean mayBeYes(String value) {
     String lower = value == null ? "" : value.toLowerCase(Locale.ROOT);
@@ -218,8 +212,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Reads the ASCII characters of the distribution's defaults file, whether it is saved as UTF-8 or
-   * as UTF-16.
+   * Returns the ASCII characters of the Linux distribution's default settings file, whether it is
+   * UTF-8 or UTF-16; empty if it cannot be read.
    */
   private static String defaults() {
     StringBuilder text = new StringBuilder();
@@ -251,8 +245,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether a setting, the operator's or one built into a vendor's jar, may change what
-   * counts as a server, so that the built-in list of hooked classes is not enough.
+   * Returns whether a setting of the operator or the vendor may change what counts as a server, so
+   * that the built-in list of hooked classes is not enough.
    */
   private boolean hasServerSetting() {
     return isSet(System.getenv("USAGE_TELEMETRY_PROFILES"))
@@ -286,7 +280,8 @@ final class Dormant implements ClassFileTransformer {
 
   private boolean hasMissedHookedClass() {
     for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
-      // Of the boot loader's hundreds of classes, only the server socket classes can be hooked.
+      // Skip the boot loader's hundreds of classes unless the JDK's server sockets are watched,
+      // since no others among them are hooked.
       if ((watchesListeners || loaded.getClassLoader() != null)
           && names.contains(loaded.getName().replace('.', '/'))) {
         return true;
@@ -329,9 +324,9 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Returns whether this is the JDK's server socket channel, and the agent already runs or the main
-   * class is a known product's. The agent can then log that a product listens whose start no hook
-   * has detected.
+   * Returns whether the class being loaded is the JDK's server socket channel, in a JVM where the
+   * agent already runs or whose main class is a known product's. The agent can then warn if a
+   * product opens a port although its start was not detected.
    */
   private boolean productListens(String internalName) {
     if (!internalName.equals(SERVER_CHANNEL)) {
@@ -348,8 +343,8 @@ final class Dormant implements ClassFileTransformer {
   }
 
   /**
-   * Starts the agent on the first call, and returns it. Returns null during that start, if loading
-   * a class leads back here, and if the agent stays off.
+   * Starts the agent on the first call, and returns it. Returns null if the agent stays off or has
+   * shut down, and to a reentrant call during its start.
    */
   private synchronized AwakeAgent wakeUp() {
     if (!woken) {

@@ -1,17 +1,16 @@
 package dev.usagetelemetry.entry;
 
 /**
- * Checks whether the agent's arguments change what counts as a server. It looks only at their keys,
- * since a JVM that is not a server never needs the values. Loaded only if there are arguments.
+ * Checks whether the agent's arguments may change what counts as a server, as {@code profiles}
+ * does. It looks only at their keys, since a JVM that is not a server never needs the values.
  */
 final class EarlyArguments {
 
   private EarlyArguments() {}
 
   /**
-   * Returns whether the arguments contain {@code profiles}, {@code product} or {@code config},
-   * which change what counts as a server. An unknown key also counts, since it may be a typo of one
-   * of the three.
+   * Returns whether the arguments set {@code profiles}, {@code product} or {@code config}, which
+   * change what counts as a server, or have an unknown key, which may be a typo of these.
    */
   static boolean haveServerSetting(String arguments) {
     int from = 0;

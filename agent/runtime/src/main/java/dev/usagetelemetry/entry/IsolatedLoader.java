@@ -12,15 +12,13 @@ import java.util.Collections;
 import java.util.Enumeration;
 
 /**
- * The agent's class loader, which loads everything outside this package, so that the agent's
- * classes and libraries never mix with the host application's.
+ * The class loader that keeps the agent's classes and libraries apart from the host application's.
+ * The agent jar is on the host's class path, so they are hidden in {@link Pack}s below {@code
+ * agent/}.
  *
- * <p>The agent jar is on the host's class path, so these classes are hidden in {@link Pack}s below
- * {@code agent/}. Nothing is relocated.
- *
- * <p>It takes only the JDK's own classes, {@link Typed} and {@link AwakeAgent} from other loaders.
- * Having the platform loader as its parent would not isolate it: that loader delegates named
- * modules to the application's loader, so on a module path the agent would get the host's Jackson.
+ * <p>It takes only JDK classes, {@link Typed} and {@link AwakeAgent} from other loaders. It has no
+ * platform loader as its parent, since on a module path that loader would supply the host's
+ * Jackson.
  *
  * <p>Its classes have all permissions, since a server such as OpenSearch 2 installs a
  * SecurityManager after premain.
@@ -47,8 +45,8 @@ final class IsolatedLoader extends ClassLoader {
   private final ProtectionDomain domain;
 
   /**
-   * Whether this JVM needs the copy of the classes for Java 8. Read in premain, since a
-   * SecurityManager that the server installs later may forbid reading the property.
+   * Whether this JVM is older than Java 17 and needs the agent's classes that were rewritten for
+   * Java 8. Read in premain, since a SecurityManager may forbid it later.
    */
   private final boolean isOldJvm =
       Premain.release(System.getProperty("java.specification.version")) < Premain.SOURCE_RELEASE;
@@ -159,8 +157,8 @@ final class IsolatedLoader extends ClassLoader {
   }
 
   /**
-   * Returns the jar reader, which is created lazily so that a JVM without a server does not load
-   * {@link PackedJar}. Two threads at once would open the jar twice, which is harmless.
+   * Returns the reader of the agent's jar, created lazily so that a JVM without a server does not
+   * load {@link PackedJar}. A race would harmlessly open the jar twice.
    */
   private PackedJar jar() {
     PackedJar known = jar;

@@ -7,12 +7,12 @@ import java.util.Map;
 
 /**
  * Several files in one entry of the agent jar: the number of files, the name and length of each,
- * then their bytes. There is one pack for each folder down to the third level, where it includes
- * all deeper folders, and one for the classes that a server's start needs.
+ * then their bytes. The classes for a server's start have their own pack; the others are packed by
+ * folder, down to the third level.
  *
- * <p>Every JVM of an image reads the jar's directory. With one entry for each class, it had 4,270
- * entries and took a sixth of the processor time of a JVM that prints a line. Packed classes also
- * take a third less space, and a start inflates two entries instead of 150.
+ * <p>Every JVM with the agent reads the jar's directory. With 4,270 entries, one for each class,
+ * that took a sixth of the processor time of a trivial program. Packs also take a third less space,
+ * and a start inflates two entries instead of 150.
  */
 public final class Pack {
 
@@ -30,8 +30,8 @@ public final class Pack {
   private static final int LEVELS = 3;
 
   /**
-   * Folders whose files all go into one jar entry, because their classes are needed all at once, or
-   * only by commands or old JVMs.
+   * Folders that go into one jar entry together with their subfolders, because their classes are
+   * needed all at once, or only by commands or old JVMs.
    */
   private static final String[] SINGLE_PACK_FOLDERS = {
     "com/", "oshi/", "org/slf4j/", LOWERED + "dev/", LOWERED + "tools/"
@@ -44,8 +44,7 @@ public final class Pack {
 
   /**
    * Parses the pack's table of contents by hand: this runs interpreted while a server starts, and
-   * {@code DataInputStream} checks each character. The charset is a string because {@code
-   * StandardCharsets} would load more classes.
+   * {@code DataInputStream} checks each character.
    */
   @SuppressWarnings("StringCharset") // StandardCharsets would load more classes.
   Pack(byte[] content) throws UnsupportedEncodingException {
@@ -82,9 +81,8 @@ public final class Pack {
   }
 
   /**
-   * Returns the index of the slash that divides a path into the folder whose pack (a jar entry with
-   * many files) holds the file, and the file's name in that pack; negative if the path has no
-   * folder.
+   * Returns the index of the slash in a path that ends the folder whose pack (a jar entry with many
+   * files) holds the file; negative if the path has no folder.
    */
   public static int endOfFolder(String path) {
     for (String library : SINGLE_PACK_FOLDERS) {

@@ -31,8 +31,8 @@ final class PackedJar {
   private final boolean isOldJvm;
 
   /**
-   * The packs that were read, by name. If the garbage collector drops a pack, the next request
-   * reads it again.
+   * The bundles of files that were read from the jar, by name. A bundle that the garbage collector
+   * has dropped is read again on demand.
    */
   private final Map<String, Reference<Pack>> packs = new HashMap<>();
 
@@ -45,8 +45,8 @@ final class PackedJar {
   }
 
   /**
-   * Reads a resource. An unpacked file wins over a packed file, since a vendor has added it when
-   * branding the jar.
+   * Reads a resource of the agent; null if there is none. A file with its own jar entry wins over a
+   * bundled file, since a vendor adds such entries when branding the jar.
    */
   byte[] resource(String name) throws IOException {
     byte[] asItIs = entry("agent/".concat(name));
@@ -54,9 +54,8 @@ final class PackedJar {
   }
 
   /**
-   * Reads a file from the pack (a jar entry with many files) that holds it, or returns null. Looks
-   * first in the pack of classes needed at startup, which are not in the packs of their folders. An
-   * old JVM gets a class's Java 8 copy if there is one.
+   * Reads a file from the pack (a jar entry with many files) that holds it, or returns null. A JVM
+   * before Java 17 gets a class's Java 8 copy if there is one.
    */
   byte[] readPacked(String name) throws IOException {
     // The classes needed at startup are bundled twice, for Java 8 and for Java 17. A JVM inflates
@@ -95,9 +94,8 @@ final class PackedJar {
   }
 
   /**
-   * Wraps a pack in a weak reference, or the startup pack in a soft reference: a server collects
-   * garbage while it starts, and the JVM keeps a soft reference for some minutes unless memory is
-   * short.
+   * Wraps a pack (a bundle of class files) in a weak reference. The pack for the server's start
+   * gets a soft reference, so that it survives the garbage collections during that start.
    */
   private static Reference<Pack> held(Pack pack, String named) {
     return named.equals(Pack.STARTUP) || named.equals(Pack.LOWERED_STARTUP)
@@ -135,9 +133,9 @@ final class PackedJar {
   }
 
   /**
-   * Prints, once, that somebody has overwritten the open jar. The text is in this class because the
-   * classes with the other texts may no longer be loadable. Prints nothing on the attach thread,
-   * since the attaching command reports the failure to its own user.
+   * Prints, once, that somebody has overwritten the agent's jar. The text is in this class because
+   * others may no longer be loadable. Prints nothing on the attach thread, since the attaching
+   * command reports the failure itself.
    */
   private void warnOfOverwrite() {
     synchronized (packs) {

@@ -9,20 +9,17 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The agent's entry point. An exception from {@code premain} aborts the whole JVM, so this class
- * catches everything: the worst that can happen to a host is one line on its standard error.
+ * The agent's entry point. It catches everything, since an exception from {@code premain} aborts
+ * the JVM. Unless the agent must stay off, it registers {@link Dormant}, which waits for a server.
  *
- * <p>The agent stays off if it is switched off, if Java is older than 8, or if another copy has
- * already seen a server. If not, only {@link Dormant} runs until it recognizes a server.
- *
- * <p>This package is Java 8. This class and what it needs to refuse a JVM are Java 7, so that it
- * can print its message before anything newer is linked.
+ * <p>This class and what it needs to refuse a JVM are compiled for Java 7, so that it can say that
+ * Java 8 is required before anything newer is linked.
  */
 public final class Premain {
 
   /**
-   * The variable that switches the agent off. With {@code true} the agent does nothing and prints
-   * nothing, since an operator does not want a line from every Java tool of a container image. An
+   * The environment variable that switches the agent off. With {@code true} the agent prints
+   * nothing, since operators do not want a line from every Java tool of a container image. An
    * unclear value counts as an opt-out, which is logged once a server has started.
    */
   static final String DISABLED = "USAGE_TELEMETRY_DISABLED";
@@ -31,22 +28,20 @@ public final class Premain {
 
   /**
    * The Java release that the sources are compiled for, and that the command line needs. Older JVMs
-   * get a copy of the runtime that was rewritten for Java 8.
+   * run a copy of the agent that was rewritten for Java 8.
    */
   static final int SOURCE_RELEASE = 17;
 
   /**
-   * The class whose existence shows that a copy of the agent has seen a server in this JVM. A
-   * static flag would exist once for each class loader, whereas there is only one boot loader. Of
-   * two copies that wait for a server, the second to see it finds this class and stays off.
+   * The class whose existence shows that a copy of the agent has seen a server in this JVM, so that
+   * later copies stay off. Unlike a static flag, a class in the boot loader exists only once.
    */
   private static final String DISPATCHER = "java.lang.UsageTelemetryDispatcher";
 
   /**
-   * The arguments of each copy of the agent that was attached to this JVM, in order. The JVM puts
-   * each jar on the system class path, so all copies except a {@link BrandedCopy} share this class,
-   * from the first jar. The reporting copy reads the arguments of the others, because an opt-out
-   * counts even if it was given to a copy that does not know this server.
+   * The arguments of each copy of the agent in this JVM, in order. All copies except a {@link
+   * BrandedCopy} share this class, from the first jar on the class path. The reporting copy reads
+   * the list, because an opt-out given to any copy counts.
    */
   private static final List<String> ALL_ARGUMENTS = new CopyOnWriteArrayList<>();
 
@@ -66,7 +61,6 @@ public final class Premain {
 
   private Premain() {}
 
-  /** Called by the JVM for {@code -javaagent}, before the application's main method. */
   public static void premain(String arguments, Instrumentation instrumentation) {
     if (ALL_ARGUMENTS.isEmpty()
         || !joinsEarlierCopy(arguments == null ? "" : arguments, instrumentation)) {
@@ -75,9 +69,9 @@ public final class Premain {
   }
 
   /**
-   * Handles a {@code -javaagent} option after the first. Returns true if nothing is left to do, and
-   * false if the caller must start another copy of the agent. A repeated option counts as one copy:
-   * a container image names the jar in two environment variables, since a pod may replace either.
+   * Handles a {@code -javaagent} option after the first, and returns false if the caller must start
+   * another copy of the agent for it. An exactly repeated option starts none: a container image
+   * names the jar in two environment variables, since a pod may replace either.
    */
   private static boolean joinsEarlierCopy(String arguments, Instrumentation instrumentation) {
     try {
@@ -100,7 +94,10 @@ public final class Premain {
         Premain.class.getName().replace('.', '/').concat(".class"));
   }
 
-  /** Called by the JVM when the agent is attached while the JVM is running. */
+  /**
+   * Called by the JVM when the jar is attached at run time: to start the agent or, if the arguments
+   * begin with "?", to answer the command line.
+   */
   public static void agentmain(String arguments, Instrumentation instrumentation) {
     String text = arguments == null ? "" : arguments;
     try {
@@ -116,7 +113,8 @@ public final class Premain {
         enter(arguments, instrumentation);
       }
     } catch (Throwable unanswered) {
-      // The command line finds an empty answer file, and the host application sees nothing.
+      // Swallow the error so that the host application sees nothing. A command line that has asked
+      // a question finds its answer file empty.
     }
   }
 
@@ -166,10 +164,6 @@ public final class Premain {
     return value != null && Typed.saysYes(value);
   }
 
-  /**
-   * Returns whether this Java version is too old for the agent. An unreadable version counts as too
-   * old.
-   */
   static boolean isTooOld(String specification) {
     return release(specification) < MIN_RELEASE;
   }

@@ -10,10 +10,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * Answers a question that the command line asks by attaching to a JVM with arguments such as {@code
+ * Answers a question that the command line asks by attaching with arguments such as {@code
  * ?preview:FILE}, without starting the agent. A running agent writes the answer file itself, since
- * a SecurityManager may forbid this class to. Otherwise this class does, but only if the file is
- * empty, is no link, and is named as the command line names it.
+ * a SecurityManager may forbid this class to write.
  */
 final class Question {
 
@@ -27,8 +26,8 @@ final class Question {
   private Question() {}
 
   /**
-   * Passes the command line's question to the running agent, or else writes why no agent can
-   * answer.
+   * Passes the command line's question to the running agent, or else writes an answer that says why
+   * none runs.
    *
    * @param copies the arguments of each attached copy of the agent
    * @param watching the copies that have begun to wait for a server
@@ -48,8 +47,8 @@ final class Question {
         && Premain.isSwitchedOff(System.getenv(Premain.DISABLED))) {
       RefusalReasons.add(Premain.DISABLED + " switches it off");
     }
-    // Write the answer to the command line here if no agent runs, or if a copy of the agent stays
-    // off: such a copy writes no answer itself.
+    // If no agent runs, or a copy of the agent stays off, write the answer for the command line
+    // here, unless a running agent has already filled the file.
     if (!isAwake || RefusalReasons.hasAny()) {
       File file = new File(arguments.substring(arguments.indexOf(':') + 1));
       if (isMadeForAnAnswer(file)) {
@@ -65,9 +64,8 @@ final class Question {
   }
 
   /**
-   * Returns the dispatcher: the class in {@code java.lang} through which the running agent is
-   * reached. It is found through this class's loader, since using the boot loader directly needs a
-   * permission.
+   * Returns the class in {@code java.lang} through which the running agent is reached. It is found
+   * through this class's loader, since using the boot loader directly needs a permission.
    */
   private static Class<?> dispatcher(List<Dormant> watching) throws ClassNotFoundException {
     for (Dormant copy : watching) {
@@ -79,7 +77,7 @@ final class Question {
     return Class.forName(DISPATCHER);
   }
 
-  @SuppressWarnings("unchecked") // DormantAnswer implements exactly this type.
+  @SuppressWarnings("unchecked") // The cast is safe: DormantAnswer implements this type.
   private static String ofDormant(List<Dormant> watching) {
     if (watching.isEmpty()) {
       return RefusalReasons.answer("dormant");

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Remembers why copies of the agent stay off in this JVM, in case the command line asks later: the
- * line on standard error may be long gone. The reasons are kept in this package since no other part
- * of the agent runs then. Loaded only if a copy is off, or if the command line asks.
+ * Remembers why copies of the agent stay off, in case the command line asks when the line on
+ * standard error is long gone. It is in this package since no other part of the agent runs then.
  */
 final class RefusalReasons {
 
@@ -33,8 +32,8 @@ final class RefusalReasons {
   }
 
   /**
-   * Escapes a reason for a JSON string. A reason has no control characters, since it is one line of
-   * a log.
+   * Escapes backslashes and quotes for a JSON string. That is enough, since a reason is one log
+   * line without control characters.
    */
   private static String escaped(String reason) {
     return reason.replace("\\", "\\\\").replace("\"", "\\\"");

@@ -11,13 +11,13 @@ import java.util.Set;
 
 /**
  * Handles the {@code -javaagent} options after the first if this JVM has several jars of the agent,
- * as when a vendor's product runs on a base image that has the plain jar. The vendor's branded jar
- * reports the vendor's products, whichever jar comes first. Each copy of the agent gets the
- * arguments of the others, since they may contain an opt-out.
+ * as when a vendor's product runs on a base image with the unbranded jar. The vendor's jar reports
+ * the vendor's products, whichever comes first. Each copy gets the arguments of the others, since
+ * they may contain an opt-out.
  *
- * <p>The JVM does not say which jar an option names. It adds each jar to the class path before it
- * calls {@code premain} for it, so an option is taken to name a jar that no earlier option has
- * named. The JVM calls {@code premain} on one thread.
+ * <p>The JVM does not say which jar an option names, but adds it to the class path before calling
+ * {@code premain}, always on one thread. So an option is taken to name a jar that no earlier option
+ * has named.
  */
 final class SeveralJars {
 
@@ -30,8 +30,7 @@ final class SeveralJars {
   private volatile BrandedCopy branded;
 
   /**
-   * Creates the handler, assuming that the options so far have named only the jar that holds this
-   * class.
+   * Creates the handler for further {@code -javaagent} options.
    *
    * @param allArguments the arguments of each copy of the agent so far; this class adds to the list
    * @param watching the copies that run the code of the first jar
@@ -45,11 +44,9 @@ final class SeveralJars {
   }
 
   /**
-   * Passes the arguments of a dynamic attach to the branded jar's agent if they concern it: they
-   * are either settings for another copy of the agent, or a command's question while the vendor's
-   * product runs here.
-   *
-   * @return false if the first jar's code must handle the arguments
+   * Passes the arguments of a dynamic attach to the agent of a vendor's branded jar, and returns
+   * whether it did. A question of the command line is passed only if that jar is responsible for
+   * this JVM.
    */
   boolean passToBrandedCopy(String arguments) throws ReflectiveOperationException {
     boolean isQuestion = arguments.startsWith("?");
@@ -76,8 +73,8 @@ final class SeveralJars {
     // reads its arguments for opt-outs.
     boolean isPlainAfterBranded = jar != null && !isBranded && isFirstJarBranded;
     if (jar == null && allArguments.contains(arguments)) {
-      // A repeated option: a container image names its jar in two variables, since a pod may
-      // replace either.
+      // The same -javaagent option was repeated, so nothing is left to do. A container image names
+      // its jar in two variables, since a pod may replace either.
       return true;
     } else if (branded != null) {
       if (isBranded || !arguments.isEmpty()) {
@@ -106,8 +103,9 @@ final class SeveralJars {
   }
 
   /**
-   * Returns an agent jar that no earlier option has named, or null if there is none. Prefers a
-   * branded jar, because Java 8 adds all jars to the class path at once, which hides their order.
+   * Returns an agent jar on the class path that no earlier {@code -javaagent} option has named, and
+   * marks it as named; null if there is none. Prefers a vendor's branded jar, because Java 8 adds
+   * all jars at once, which hides their order.
    */
   private AgentJar nextJar() throws IOException {
     AgentJar next = null;

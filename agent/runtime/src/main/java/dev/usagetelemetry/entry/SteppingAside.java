@@ -3,9 +3,8 @@ package dev.usagetelemetry.entry;
 import java.security.PrivilegedActionException;
 
 /**
- * The lines with which this package says on standard error why the agent stays off, most of them
- * with the variable that silences them. All other lines are in {@code model.LogLine}. Loaded only
- * if there is something to print.
+ * The lines with which the entry classes say on standard error why the agent stays off. The main
+ * part of the agent has its lines in {@code model.LogLine}.
  */
 enum SteppingAside {
   TOO_OLD(
@@ -16,7 +15,8 @@ enum SteppingAside {
           + "=true silences this line."),
 
   /**
-   * This line names no variable to silence it, since the agent may not read the environment either.
+   * The line for a SecurityManager that forbids the agent. It names no variable to silence it,
+   * since the agent may not read the environment either.
    */
   FORBIDDEN(
       "Usage telemetry stays off: the SecurityManager of this JVM forbids it. In the policy,"
@@ -41,7 +41,8 @@ enum SteppingAside {
       "Usage telemetry is already attached to this JVM: this second copy stays off."
           + " A program has loaded it at run time, and a JVM can have only one."),
   /**
-   * {@link PackedJar} prints this line itself, since this enum may no longer be loadable by then.
+   * The warning that the agent's jar was overwritten. {@link PackedJar} prints it itself, since
+   * this enum may no longer be loadable then.
    */
   JAR_OVERWRITTEN(PackedJar.OVERWRITTEN);
 
@@ -83,10 +84,7 @@ enum SteppingAside {
     return template;
   }
 
-  /**
-   * Returns the error for a user who runs the command line on a Java that is too old. It never
-   * appears in a server's log.
-   */
+  /** Returns the error for a user who runs the command line on a Java that is too old. */
   static String tooOldForCommands(String specification) {
     return "The commands of this jar need Java "
         + Premain.SOURCE_RELEASE

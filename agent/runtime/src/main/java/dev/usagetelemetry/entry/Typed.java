@@ -1,10 +1,8 @@
 package dev.usagetelemetry.entry;
 
 /**
- * Cleans up values as people type them. Every setting, variable, property, argument and file passes
- * through here: {@code docker run --env-file} passes {@code "true"} on with its quotes, Notepad
- * puts a byte order mark before the first word, and values in a file from Windows end in a carriage
- * return.
+ * Cleans up setting values as people type them: {@code docker run --env-file} keeps the quotes of
+ * {@code "true"}, Notepad adds a byte order mark, and lines from Windows end in a carriage return.
  *
  * <p>Of this package, the rest of the agent can use only this class and {@link AwakeAgent}.
  */
@@ -27,8 +25,8 @@ public final class Typed {
   }
 
   /**
-   * Returns whether a value is false, 0, no or off, ignoring case, blanks and quotes. An empty
-   * value is not, since somebody has set the variable.
+   * Returns whether a value is false, 0, no or off, ignoring case and surrounding blanks and
+   * quotes. An empty value does not count as a no, since somebody has set the variable.
    */
   public static boolean saysNo(String value) {
     String word = word(value);
@@ -38,7 +36,7 @@ public final class Typed {
         || word.equalsIgnoreCase("off");
   }
 
-  /** Strips all blanks and quotes around a single word. */
+  /** Strips all blanks and quotes, paired or not, from both ends of a value. */
   public static String word(String value) {
     return bare(value, true);
   }

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.entry;
 
 /**
- * Waits a minute, then starts reporting if this process is a worker: a service without a port,
- * which no loaded class reveals. Used only if the setting {@code unknown-servers} may be on.
+ * Waits a minute, then starts reporting if this process is a service without a port, which no
+ * loaded class reveals. Used only if the settings may allow reporting such services.
  */
 final class WorkerTimer implements Runnable {
 

@@ -1,6 +1,6 @@
 /**
- * The agent's entry point, and its only classes that the application can see. They are Java 8
- * bytecode without dependencies, so that an older JVM can load them, check its version and leave
- * the agent off.
+ * The agent's entry point, and its only classes on the application's class path. They run on Java 8
+ * and have no dependencies, so that they can check the JVM's version before anything newer is
+ * loaded.
  */
 package dev.usagetelemetry.entry;

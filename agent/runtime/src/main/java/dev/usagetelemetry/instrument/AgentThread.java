@@ -5,10 +5,10 @@ import dev.usagetelemetry.java8.InheritedLocals;
 import java.security.PrivilegedAction;
 
 /**
- * A daemon thread of the agent, with low priority. It inherits nothing from the server thread that
- * creates it. A context class loader, a thread local or (up to JDK 23) the callers' protection
- * domains would keep the server's class loaders alive, and the owner of a thread group may wait for
- * all its threads, as Maven's {@code exec:java} does.
+ * A low-priority daemon thread that inherits nothing from the server thread that creates it. A
+ * context class loader, a thread local or (up to JDK 23) the callers' protection domains would keep
+ * the server's class loaders alive, and the owner of a thread group may wait for all its threads,
+ * as Maven's {@code exec:java} does.
  */
 public final class AgentThread extends Thread implements Thread.UncaughtExceptionHandler {
 
@@ -27,7 +27,7 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
    * Creates a thread that inherits no thread locals. Java 8 lacks the constructor for that, so
    * there the current thread's locals are hidden meanwhile.
    */
-  @SuppressWarnings("try") // The resource is unused: it hides the thread locals while it is open.
+  @SuppressWarnings("try") // The try resource is unused; it only hides the thread locals.
   private static AgentThread withoutLocals(String name, Runnable work) {
     try {
       return new AgentThread(name, work);
@@ -40,14 +40,13 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
     }
   }
 
-  /** Creates a thread without starting it. */
   public static AgentThread of(String name, Runnable work) {
     return Privileged.run(new CreateThread(name, work));
   }
 
   /**
-   * Creates the thread in a privileged action, so that it does not keep the protection domains of
-   * the callers.
+   * Creates the thread in a privileged action, so that it does not keep the callers' protection
+   * domains.
    */
   private static final class CreateThread implements PrivilegedAction<AgentThread> {
 
@@ -73,10 +72,9 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
   }
 
   /**
-   * Asks this thread to stop, because nobody waits for its result any more. Does not interrupt the
-   * thread, since an interrupt can close a file of the server. The task checks {@link #isCancelled}
-   * between two elements instead, so only a single call that hangs inside the server keeps the
-   * thread alive.
+   * Asks this thread to stop at its next check of {@link #isCancelled}, so that only a call that
+   * hangs inside the server keeps it alive. Does not interrupt the thread, since that can close a
+   * file of the server.
    */
   public void cancel() {
     cancelled = true;

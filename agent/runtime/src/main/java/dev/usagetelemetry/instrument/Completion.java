@@ -6,12 +6,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fires a hook when a future that the hooked method has returned completes normally. This needs no
- * extra thread: the thread that completes the future does it. Until then, the agent holds the host
- * application's objects weakly.
+ * Fires a hook when a future that the hooked method has returned completes normally, on the thread
+ * that completes it. Until then, the host application's objects are held weakly.
  *
- * <p>Works only with the JDK's {@code CompletableFuture}. Other futures have their own methods,
- * which may do anything.
+ * <p>Works only with {@code CompletableFuture}, since the methods of other futures may do anything.
  */
 final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwable> {
 
@@ -31,13 +29,13 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
   }
 
   /**
-   * Makes a hook fire when {@code returned} completes normally; does nothing unless that is a
-   * {@code CompletableFuture}.
+   * Makes a hook fire when {@code returned} completes normally, if that is a {@code
+   * CompletableFuture}.
    *
-   * @param captured the object that the hook captured; if that is the future itself, the future's
-   *     value is captured instead
-   * @param last the callback that the previous call returned, or null. If it still waits for the
-   *     same future and object, no second callback is added
+   * @param captured the object that the hook captured; if that is the future, its value is captured
+   * instead
+   * @param last the result of the previous call, or null; avoids a second callback for the same
+   * pending future and object
    * @return the new callback, or {@code last} if none was added
    */
   static @Nullable Completion fireWhenComplete(

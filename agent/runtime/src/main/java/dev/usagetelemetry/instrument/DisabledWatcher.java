@@ -7,28 +7,24 @@ import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the {@link Watcher} in a copy of the agent whose arguments are invalid. That copy stays
- * off and keeps every other copy in this JVM off, since the mistyped argument may have been an
- * opt-out. It instruments nothing.
+ * Replaces the {@link Watcher} in a copy of the agent whose arguments are invalid. It instruments
+ * nothing and keeps all other copies off, since the mistyped argument may have been an opt-out.
  *
- * <p>When the server loads a hooked class, this transformer defines the dispatcher class in {@code
- * java.lang}, which tells other copies that one is already active. It gets there first, since the
- * JVM calls transformers that cannot retransform before those that can. A copy that was active
- * earlier, or that knows a server which this copy does not, reads the arguments of all copies
- * before it sends, and so sends nothing ({@code settings.Statements}).
+ * <p>When a hooked class is loaded, it defines the dispatcher class in {@code java.lang}, which
+ * tells other copies that one is already active. It gets there first, since the JVM first calls the
+ * transformers that cannot retransform. A copy that is active anyway finds the invalid arguments
+ * before it would send ({@code settings.Statements}).
  */
 public final class DisabledWatcher implements AwakeAgent {
 
   private final HookIndex index;
   private final Instrumentation instrumentation;
+
+  /** The transformer that the JVM calls, and that passes classes on to this one. */
   private final ClassFileTransformer registered;
+
   private boolean marked;
 
-  /**
-   * Creates the transformer for a copy of the agent that stays off.
-   *
-   * @param registered the transformer that the JVM calls, which passes classes on to this object
-   */
   public DisabledWatcher(
       HookIndex index, Instrumentation instrumentation, ClassFileTransformer registered) {
     this.index = index;
@@ -72,8 +68,8 @@ public final class DisabledWatcher implements AwakeAgent {
   public void standBy() {}
 
   /**
-   * Does nothing: this copy's invalid arguments must keep a vendor's branded copy of the agent off
-   * too.
+   * Ignores the request to yield to a vendor's branded copy of the agent, since this copy's invalid
+   * arguments must keep that copy off too.
    */
   @Override
   public void giveWay() {}
@@ -84,8 +80,8 @@ public final class DisabledWatcher implements AwakeAgent {
   }
 
   /**
-   * Returns true only for the first call, since the same class may reach this object through two
-   * registered transformers.
+   * Returns true only for the first call, so that other copies of the agent are blocked only once:
+   * a class may reach this object through two registered transformers.
    */
   private synchronized boolean tryMark() {
     var first = !marked;

@@ -14,11 +14,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the dispatcher, the class in {@code java.lang} that instrumented code calls with a hook's
- * number, and handles its calls.
+ * Defines the dispatcher, the class in {@code java.lang} that instrumented code calls, and handles
+ * its calls.
  *
- * <p>It opens {@code java.lang} to the agent alone and defines the class with a private lookup.
- * This needs no jar on the boot path, which would discard archived classes and print a line.
+ * <p>It opens {@code java.lang} to the agent and uses a private lookup, since a jar on the boot
+ * path would make the JVM discard archived classes and print a warning.
  */
 public final class DispatcherBridge
     implements Function<Hook, Integer>, BiConsumer<Integer, Object[]>, Consumer<String> {
@@ -27,26 +27,25 @@ public final class DispatcherBridge
   static final String INTERNAL_NAME = "java/lang/UsageTelemetryDispatcher";
 
   /**
-   * The name that an unbranded agent jar gives its dispatcher (the class that instrumented code
-   * calls) if a vendor's branded jar may need the usual name. Both names have the same length, so
-   * that one can replace the other in the class file.
+   * The name of an unbranded agent jar's dispatcher (the class that instrumented code calls) if a
+   * vendor's jar may need the usual name. It has the same length, so that it can replace that name
+   * in the class file.
    */
   static final String FALLBACK_CLASS_NAME = "java.lang.UsageTelemetryOfPlainJar";
 
   private static final String CLASS_FILE = "/" + INTERNAL_NAME + ".classdata";
 
-  /** The handler of each woven hook, indexed by the hook's number. */
+  /** The handler of each hook, indexed by the number that instrumented code passes. */
   private final List<Signal> signals = new CopyOnWriteArrayList<>();
 
   private final SignalReceiver receiver;
 
   /**
-   * Passes a new array of counters to the dispatcher, the class in {@code java.lang} that
-   * instrumented code calls.
+   * Passes a new array of counters to the class in {@code java.lang} that instrumented code calls.
    */
   private final Consumer<BiConsumer<?, ?>[]> dispatcher;
 
-  /** The counter of each hook, indexed by the hook's number; null for hooks that do not count. */
+  /** The counter of each counting hook, indexed by the hook's number. */
   private BiConsumer<?, ?>[] counters = new BiConsumer<?, ?>[0];
 
   private DispatcherBridge(SignalReceiver receiver, Consumer<BiConsumer<?, ?>[]> dispatcher) {
@@ -55,10 +54,10 @@ public final class DispatcherBridge
   }
 
   /**
-   * Defines the dispatcher.
+   * Defines the dispatcher (the class in {@code java.lang} that instrumented code calls) and
+   * returns a bridge that is connected to it.
    *
    * @param className {@link #CLASS_NAME} or {@link #FALLBACK_CLASS_NAME}
-   * @throws ReflectiveOperationException or IOException when the class cannot be defined
    */
   static DispatcherBridge open(
       String className, Instrumentation instrumentation, SignalReceiver receiver)
@@ -107,8 +106,7 @@ public final class DispatcherBridge
   }
 
   /**
-   * Returns the number that identifies this hook in woven code, and registers the hook on first
-   * use. The number never changes.
+   * Returns the number that identifies this hook in instrumented code, and assigns it on first use.
    */
   @Override
   public Integer apply(Hook hook) {
@@ -127,10 +125,10 @@ public final class DispatcherBridge
   }
 
   /**
-   * Called by the dispatcher, on the thread of the host that has reached a hook.
+   * Fires the hook with this number, on the host application's thread that has reached it.
    *
-   * @param values the woven class and the captured value; also the tested value if the hook has a
-   *     condition
+   * @param values the instrumented class, the captured value and, if the hook has a condition, the
+   * tested value
    */
   @Override
   public void accept(Integer hook, @Nullable Object[] values) {
@@ -143,10 +141,7 @@ public final class DispatcherBridge
     }
   }
 
-  /**
-   * Answers a question of the command line. Called by the dispatcher, on the JVM thread that
-   * handles an attach.
-   */
+  /** Answers a question of the command line, on the JVM thread that handles the attach. */
   @Override
   public void accept(String question) {
     Privileged.perform(() -> receiver.answer(question));

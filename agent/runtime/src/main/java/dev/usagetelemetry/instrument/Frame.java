@@ -7,16 +7,14 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
 /**
- * The values that a hook can capture in one method, and the instructions that push each as an
- * object.
- *
- * <p>Arguments are read from their local variables. If a method assigns to a parameter, a hook at
- * its exit sees the new value.
+ * Emits the instructions that push the values which a hook can capture in one method, boxed if need
+ * be. If the method assigns to a parameter, a hook at its exit sees the new value.
  */
 final class Frame {
 
   /**
-   * The extra stack slots that a hook's call needs: two values, the class and the hook's number.
+   * The extra operand stack slots that an inserted call needs: the captured and the tested value,
+   * the class and the hook's number.
    */
   static final int EXTRA_STACK_SLOTS = 4;
 
@@ -38,8 +36,8 @@ final class Frame {
   }
 
   /**
-   * Returns whether this method has all values that the hook needs, at the point where it needs
-   * them.
+   * Returns whether the arguments, return value or {@code this} that a hook uses are available at
+   * its place in this method. In a static method, {@code this} counts as available and is null.
    */
   boolean hasValuesFor(Hook hook) {
     var condition = hook.condition();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The classes to instrument, with their hooks. Filled when the agent starts, and only read after
- * that; {@link #lines} is one {@link HashMap#get}.
+ * that.
  */
 public final class HookIndex {
 
@@ -30,8 +30,8 @@ public final class HookIndex {
   private final Map<String, String> listeners = new HashMap<>(4);
 
   /**
-   * Reads lines that {@link HookLineWriter#write} has written. It uses no reader and gives the
-   * charset as a string, since a reader and {@code StandardCharsets} would load 12 more classes.
+   * Adds the hooks from lines that {@link HookLineWriter#write} has written. Avoids a reader and
+   * {@code StandardCharsets}, which would load 12 more classes.
    */
   @SuppressWarnings("StringCharset") // StandardCharsets would load more classes.
   public HookIndex read(InputStream index) throws IOException {
@@ -57,8 +57,8 @@ public final class HookIndex {
   }
 
   /**
-   * Removes the hooks of a built-in profile that an operator's profile with the same id replaces.
-   * Hooks that capture an application's configuration stay, so that no opt-out is missed.
+   * Removes a built-in profile's hooks because an operator's profile replaces it. Hooks that
+   * capture an application's configuration stay, so that no opt-out is missed.
    */
   public void dropProfile(String id) {
     var all = new ArrayList<String>();

@@ -12,11 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a hook from one line of the hook index, which has tabs between its fields and the internal
- * class name first.
+ * Parses a hook from a tab-separated line of the hook index.
  *
- * <p>The build writes the index, so that the agent reads no profile while a server starts. The
- * agent looks only at a line's first field, and parses the rest when that class is loaded.
+ * <p>The build writes the index, so that the agent reads no profile while a server starts. A line
+ * begins with the internal class name, so that the rest can be parsed when that class is loaded.
  */
 public final class HookLine {
 
@@ -42,9 +41,9 @@ public final class HookLine {
   }
 
   /**
-   * Returns whether a built-in hook is dropped when a custom profile with this id replaces the
-   * built-in profile. A hook that captures an application's configuration stays, so that an older
-   * or a smaller profile misses no opt-out.
+   * Returns whether the hook in this line is dropped when a custom profile replaces the built-in
+   * profile with this id. A hook that captures an application's configuration stays, so that no
+   * opt-out is missed.
    */
   public static boolean isReplacedBy(String profile, String line) {
     var hook = parse(line);

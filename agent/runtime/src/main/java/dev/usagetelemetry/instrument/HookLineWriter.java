@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 
 /**
- * Writes the lines that {@link HookLine} parses. It is a separate class because a server's start
- * needs it only for an operator's own profiles.
+ * Writes the lines of the hook index, which {@link HookLine} parses. It is a separate class so that
+ * a start with only built-in profiles need not load it.
  */
 public final class HookLineWriter {
   private static final String TAB = HookLine.TAB;
@@ -42,9 +42,8 @@ public final class HookLineWriter {
   }
 
   /**
-   * Returns the internal names of the classes that these hook index lines name, without the JDK's
-   * server socket classes. Each name appears once, with a space before it; without names the result
-   * is one space.
+   * Returns the distinct internal names of the classes in these hook index lines, without the JDK's
+   * server socket classes. The result begins with a space, which also separates the names.
    */
   public static String classNames(Collection<String> lines) {
     var names = new LinkedHashSet<String>();

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether a hook could be placed in a class that the server has not loaded yet. */
+/** Checks whether a hook could be placed in a class, without loading the class. */
 public final class HookSite {
 
   private HookSite() {}
 
   /**
    * Returns whether the hook can be placed in its class, by instrumenting the class file as a
-   * trial. Loads no class of the server.
+   * trial.
    *
    * @param loader the server's class loader; null for the boot loader
    */

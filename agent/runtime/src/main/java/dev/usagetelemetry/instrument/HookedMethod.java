@@ -8,14 +8,10 @@ import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instruments one method for one hook, with a call of the dispatcher (the agent's class in {@code
- * java.lang}).
+ * Inserts a call of the dispatcher (the agent's class in {@code java.lang}) for one hook, at a
+ * method's entry or before each of its returns. The call leaves the operand stack as it was.
  *
- * <p>At the method's entry or exits, the added code pushes the captured value, the tested value if
- * there is a condition, its own class unless the hook only counts, and the number of the hook.
- * After the call, the stack is as before.
- *
- * <p>This is a plain call, since an {@code invokedynamic} would cost each server nine JDK classes
+ * <p>It is a plain call, since an {@code invokedynamic} would cost each server nine JDK classes
  * (contributing/decisions/0003).
  */
 final class HookedMethod extends MethodVisitor {
@@ -102,8 +98,8 @@ final class HookedMethod extends MethodVisitor {
   }
 
   /**
-   * Leaves the captured value and then the tested value on the stack. A return value can only be
-   * copied while it is on top of the stack, so it is pushed first.
+   * Emits code that leaves the captured value and, above it, the tested value on the operand stack.
+   * The method's return value can be copied only while it is on top, so it is handled first.
    */
   private void push(Hook.@Nullable Taken taken, Hook.@Nullable Taken tested) {
     if (taken == null || !taken.isReturn()) {

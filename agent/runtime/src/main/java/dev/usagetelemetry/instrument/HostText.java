@@ -17,8 +17,9 @@ public final class HostText {
   private HostText() {}
 
   /**
-   * Returns the name of an enum constant, or the text of any other value. Returns an empty text
-   * instead of calling {@code toString()} from inside another such call.
+   * Returns the name of an enum constant, or else {@code String.valueOf(value)}. If a host object's
+   * {@code toString()} leads back here, a second such object yields an empty text, to avoid
+   * recursion.
    */
   public static String of(@Nullable Object value) {
     if (value instanceof Enum<?> constant) {

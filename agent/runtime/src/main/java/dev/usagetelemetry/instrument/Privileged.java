@@ -4,9 +4,9 @@ import java.security.AccessController;
 import java.security.PrivilegedAction;
 
 /**
- * Runs code with the agent's own permissions: a SecurityManager checks all callers on the stack,
- * including the host's code. A future JDK without SecurityManager may not have an {@code
- * AccessController} either; the code then runs directly.
+ * Runs code with the agent's own permissions, since a SecurityManager otherwise checks the host
+ * application's code on the stack too. On a future JDK without {@code AccessController}, the code
+ * runs directly.
  */
 public final class Privileged {
 

@@ -6,10 +6,10 @@ import dev.usagetelemetry.model.Hook.Condition.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the calls of one hook in woven classes. No exception from here reaches the host.
+ * Handles the calls that instrumented code makes for one hook, and lets no exception reach the host
+ * application.
  *
- * <p>Runs privileged, since a SecurityManager checks all callers on the stack, including the host's
- * code.
+ * <p>Under a SecurityManager it fires the hook privileged, since the host's code is on the stack.
  */
 final class Signal {
 
@@ -22,10 +22,7 @@ final class Signal {
     this.receiver = receiver;
   }
 
-  /**
-   * Returns whether this signal belongs to the hook. Compares by identity, since the first {@code
-   * equals} of a record makes a JVM load 40 classes.
-   */
+  /** Returns whether this object handles the given hook, compared by identity. */
   @SuppressWarnings("ReferenceEquality") // A record's equals() would load 40 classes.
   boolean isOf(Hook other) {
     return hook == other;

@@ -7,50 +7,44 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives events from the hooks in the server, on the server's own threads. The default methods
- * ignore all events, which suits a copy of the agent that stays off.
+ * Receives events from the hooks, on the server's own threads. The default methods ignore them, for
+ * a copy of the agent that stays off.
  */
 public interface SignalReceiver {
 
   /**
-   * Called when a hook fires. Must return at once, with no I/O and no lock of the server: it may
-   * only keep a reference and wake up a thread.
+   * Called on the server's thread when a hook fires. Must return at once, without I/O or a lock of
+   * the server.
    *
-   * @param host the woven class
+   * @param host the instrumented class
    * @param captured the captured object; null for {@code this} in a static method
    */
   default void fired(Hook hook, Class<?> host, @Nullable Object captured) {}
 
   /**
-   * Returns the counter for a counting hook, or null to count nothing. Instrumented code calls it
-   * with the captured and the tested value. Called once, when the hook's class is instrumented.
+   * Returns the counter to which instrumented code passes a counting hook's captured and tested
+   * value, or null to count nothing. Called once for each hook, when it is first placed.
    */
   default @Nullable BiConsumer<@Nullable Object, @Nullable Object> counterOf(Hook hook) {
     return null;
   }
 
   /**
-   * Answers a question of the command line, which has attached to this JVM and so runs as the same
-   * user.
+   * Answers a question of the command line, which has attached to this JVM.
    *
-   * @param question {@code WORD:FILE}, with the file for the answer
+   * @param question {@code COMMAND:FILE}, with the file for the answer
    */
   default void answer(String question) {}
 
-  /**
-   * Returns whether a profile has captured this very object.
-   *
-   * @param slot the name under which it was captured
-   */
   default boolean isCaptured(String profile, String slot, @Nullable Object object) {
     return false;
   }
 
   /**
-   * Follows a path of fields from a value that a hook has captured.
+   * Returns the value at the end of a chain of fields; null if a field is null, missing or
+   * unreadable.
    *
    * @param fields their names, with dots between them
-   * @return null if it is absent or unknown
    */
   default @Nullable Object read(Hook hook, @Nullable Object value, String fields) {
     return null;
@@ -59,9 +53,8 @@ public interface SignalReceiver {
   /**
    * Reports which hooks were placed in a class.
    *
-   * @param placed the hooks that are in place
    * @param unavailable the hooks that could not be placed, usually because the class lacks their
-   *     method
+   * method
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 
@@ -71,7 +64,10 @@ public interface SignalReceiver {
    */
   default void refused(Hook hook, Placement.Refused why) {}
 
-  /** Called with the loader of every class that the JVM loads, so it must be cheap. */
+  /**
+   * Called with the loader of each class that is loaded outside the boot loader, so it must be
+   * cheap.
+   */
   default void loading(ClassLoader loader) {}
 
   /**
@@ -83,19 +79,19 @@ public interface SignalReceiver {
   }
 
   /**
-   * Reports that a hook for a server's start was reached but did not fire, because the tested
-   * object is not the captured object that its {@code if} condition asks for.
+   * Reports that a hook for a server's start was reached but did not fire, because its condition
+   * requires a previously captured object and got a different one.
    */
   default void declinedStart(Hook hook, Class<?> host, @Nullable Object captured) {}
 
-  /** Returns whether the settings allow reporting a worker (a service that listens on no port). */
+  /** Returns whether the settings allow reporting a service that listens on no port. */
   default boolean countsWorkers() {
     return false;
   }
 
   /**
-   * Returns whether this process, which has run for a minute, is a worker (a service without a
-   * port) and does not report yet.
+   * Returns whether this process qualifies as a service without a port and does not report yet.
+   * Called once it has run for a minute.
    */
   default boolean isWorker() {
     return false;

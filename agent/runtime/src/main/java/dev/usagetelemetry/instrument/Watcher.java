@@ -14,21 +14,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Instruments the classes that the profiles hook, as the JVM loads them. For any other class it
- * returns null, "not changed": if it returned the same bytes, the JVM would not use the class from
- * its archive, and would put its metadata into metaspace.
+ * returns null, since even unchanged bytes would keep the JVM from using its class data archive.
  *
  * <p>The first match defines the dispatcher, the class in {@code java.lang} that instrumented code
- * calls. If that fails, the watcher prints one line and removes itself.
- *
- * <p>In a server, it stays as long as the JVM runs: if another agent retransforms a hooked class,
- * the JVM starts from the original class file, which would otherwise lose its hooks
- * (contributing/decisions/0007).
+ * calls. If that fails, the watcher prints one line and removes itself. Otherwise it stays, since a
+ * class that another agent retransforms would lose its hooks (contributing/decisions/0007).
  */
 public final class Watcher implements AwakeAgent {
 
   private final HookIndex index;
   private final Instrumentation instrumentation;
+
+  /** The transformer that the JVM calls, and that passes classes on to this one. */
   private final ClassFileTransformer registered;
+
   private final SignalReceiver receiver;
 
   /**
@@ -42,11 +41,6 @@ public final class Watcher implements AwakeAgent {
   private volatile boolean standsBy;
   private volatile String dispatcherName = DispatcherBridge.CLASS_NAME;
 
-  /**
-   * Creates a watcher that has not seen a class yet.
-   *
-   * @param registered the transformer that the JVM calls, and that passes classes on to this one
-   */
   public Watcher(
       HookIndex index,
       Instrumentation instrumentation,
@@ -160,9 +154,9 @@ public final class Watcher implements AwakeAgent {
   }
 
   /**
-   * Returns whether the JVM is still starting its agents, so that a vendor's branded jar may yet
-   * follow. Another Java agent can wake this agent that early, as a metrics exporter does when it
-   * opens its port.
+   * Returns whether the current thread is inside a Java agent's premain, so that a vendor's branded
+   * jar of this agent may still follow. Another agent, such as a metrics exporter that opens a
+   * port, can start this agent that early.
    */
   private static boolean isInPremain() {
     for (var frame : new Throwable().getStackTrace()) {
@@ -204,9 +198,9 @@ public final class Watcher implements AwakeAgent {
   }
 
   /**
-   * Defines the dispatcher class in {@code java.lang} for a service without a port, and returns
-   * whether this copy of the agent stays active. No class of such a service is instrumented, but
-   * the command line and other copies find the agent by that class.
+   * Defines the class in {@code java.lang} by which the command line and other copies find the
+   * agent, for a service without a port, where no instrumentation does that. Returns whether this
+   * copy of the agent stays active.
    */
   private synchronized boolean defineDispatcher() {
     try {
@@ -239,9 +233,9 @@ public final class Watcher implements AwakeAgent {
   }
 
   /**
-   * Retransforms, once, the hooked classes that were loaded earlier. No transformer sees classes
-   * that AOT caches of JDK 24 and newer link before premain, or that were loaded before an attach.
-   * It handles them one by one, since the JVM would refuse a whole list because of one class.
+   * Retransforms the hooked classes that were loaded before the transformer could see them: before
+   * an attach, or from an AOT cache of JDK 24 and newer. It takes them one by one, since the JVM
+   * would refuse a whole list because of one class.
    */
   @Override
   public void retransformLoadedClasses() {

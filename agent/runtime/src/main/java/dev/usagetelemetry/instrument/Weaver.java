@@ -17,20 +17,18 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds one call to a method for each of its hooks, and changes nothing else. Only method bodies
- * change, not members or stack frames, so the same code works for a class that is being loaded and
- * for one that is retransformed later.
+ * Inserts the calls for hooks into a class's methods. Members and stack frames stay unchanged, so
+ * that this also works when a loaded class is retransformed.
  *
- * <p>The weaver uses Byte Buddy's ASM layer directly: on a cold JVM, weaving a class costs 26
- * classes and about 20 ms this way, compared with 680 classes and 220 ms with {@code decorate} and
- * {@code Advice} (measurements in contributing/decisions/0002).
+ * <p>It uses Byte Buddy's ASM layer directly, which costs a cold JVM 26 classes and about 20 ms,
+ * compared with 680 classes and 220 ms for {@code decorate} and {@code Advice}
+ * (contributing/decisions/0002).
  */
 final class Weaver {
 
   /**
    * The newest class file version that ASM reads. Newer class files rarely contain anything new, so
-   * the weaver reads them as this version. If ASM still refuses a file, the host runs that class
-   * unchanged.
+   * they are read as this version.
    */
   private static final byte NEWEST_CLASS_FILE = Opcodes.V27;
 
@@ -42,11 +40,10 @@ final class Weaver {
   private final SignalReceiver receiver;
 
   /**
-   * Creates a weaver.
+   * Creates a weaver, which inserts hooks into class files.
    *
-   * @param dispatcher the internal name of the class that woven code calls
+   * @param dispatcher the internal name of the class that the inserted code calls
    * @param numbers assigns a number to each hook
-   * @param receiver is told which hooks were placed
    */
   Weaver(String dispatcher, Function<Hook, Integer> numbers, SignalReceiver receiver) {
     this.dispatcher = dispatcher;
@@ -55,9 +52,9 @@ final class Weaver {
   }
 
   /**
-   * Weaves the hooks of one class and reports the result to the receiver.
+   * Inserts hooks into a class file, and tells the receiver which were placed.
    *
-   * @return the changed class file, null when nothing was changed
+   * @return the changed class file; null if no hook was placed
    */
   byte @Nullable [] weave(byte[] classFile, List<Hook> hooks) {
     var version = classFile[VERSION];
@@ -94,11 +91,11 @@ final class Weaver {
   }
 
   /**
-   * Returns whether the class must be analyzed by {@link SourceMethods}, which may move a hook out
-   * of the method that it names. That happens only for counters, class files older than Java 5 and
-   * Kotlin coroutines, so most server starts need not load the analysis.
+   * Returns whether the class needs the analysis by {@link SourceMethods}, which may move or refuse
+   * a hook. Only counting hooks, class files older than Java 5 and Kotlin coroutines do, so most
+   * server starts need not load it.
    */
-  @SuppressWarnings("deprecation") // Decoding with a charset would load more classes.
+  @SuppressWarnings("deprecation") // The String constructor with a charset loads more classes.
   private static boolean needsReading(byte[] classFile, List<Hook> hooks) {
     for (var hook : hooks) {
       if (hook.counts()) {
@@ -114,7 +111,8 @@ final class Weaver {
     var sites = new ArrayList<List<Site>>();
     for (var hook : hooks) {
       var placement = source.placementOf(hook);
-      // Each instanceof loads a class while the server is starting, so the usual case comes first.
+      // Test only for the usual result, a placed hook, since each instanceof loads a class while
+      // the server is starting.
       if (placement instanceof Placement.At at) {
         sites.add(at.sites());
       } else {
@@ -130,8 +128,8 @@ final class Weaver {
     private final List<Hook> placed = new ArrayList<>();
 
     /**
-     * For each hook, in order, the methods that get it after compiler-generated code was analyzed;
-     * null if each hook simply goes into the methods that it names.
+     * For each hook, in order, the methods that get it; null if each hook simply goes into the
+     * methods that it names.
      */
     private final @Nullable List<List<Site>> sites;
 
