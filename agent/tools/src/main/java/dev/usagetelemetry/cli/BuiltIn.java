@@ -25,8 +25,8 @@ public final class BuiltIn {
   }
 
   /**
-   * Returns the profiles of components, such as connection pools. A component never reports alone,
-   * but adds its fields to the message of the server that contains it.
+   * Returns the built-in profiles of libraries, such as connection pools, which never report alone
+   * but add fields to their server's message.
    */
   public static List<Profile> components() {
     return ids().stream()
@@ -36,15 +36,16 @@ public final class BuiltIn {
   }
 
   /**
-   * Returns the components (libraries with a profile) whose fields this jar adds to its messages.
+   * Returns the profiles of the libraries, such as connection pools, whose fields this jar may add
+   * to a server's messages.
    */
   public static List<Profile> includedComponents() {
     return includedComponents(named());
   }
 
   /**
-   * Returns the components (libraries with a profile) whose fields a vendor's jar for these profile
-   * ids would send; all of them for an empty list.
+   * Returns the built-in profiles of libraries, such as connection pools, whose ids are in {@code
+   * named}; all of them if it is empty.
    */
   public static List<Profile> includedComponents(List<String> named) {
     return components().stream().filter(each -> Brand.includes(named, each.id())).toList();

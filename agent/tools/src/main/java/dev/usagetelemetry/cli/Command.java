@@ -9,10 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The base class of all commands of the agent's jar. Picocli fills a command's fields from the
- * arguments.
- */
+/** The base class of the jar's commands, whose fields Picocli fills from the arguments. */
 @picocli.CommandLine.Command(
     usageHelpWidth = 100,
     sortOptions = false,
@@ -55,8 +52,8 @@ public abstract class Command implements Callable<Integer> {
   }
 
   /**
-   * Ends a command that has failed for an expected reason. The message is shown to the user as one
-   * line, without a stack trace.
+   * Ends a command that has failed for an expected reason. The user sees the message without a
+   * stack trace.
    */
   public static final class Failed extends RuntimeException {
     public Failed(String message) {

@@ -85,7 +85,7 @@ public final class Commands {
           case "--version" -> run("version", args, out, err);
           default -> run(args[0], args, out, err);
         };
-    // A PrintStream does not throw if its disk is full or it was closed, so we have to ask.
+    // A PrintStream does not throw if the disk is full or the stream is closed.
     if (out.checkError()) {
       err.println("Some of the output is lost: standard output is full or closed.");
       return Math.max(status, Command.FAILURE);
@@ -93,7 +93,6 @@ public final class Commands {
     return status;
   }
 
-  /** Prints the help of the command that follows {@code help}, or else the list of all commands. */
   private static int help(String[] args, PrintStream out, PrintStream err) {
     if (args.length > 1 && !args[1].startsWith("-")) {
       return run(args[1], new String[] {args[1], "--help"}, out, err);

@@ -9,9 +9,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Documents {
 
   /**
-   * Matches the characters that Markdown would read as markup. An underscore inside a word and an
-   * ampersand that starts no entity are harmless. They are not escaped, because they are common in
-   * URLs.
+   * Matches the characters that need escaping in Markdown. An underscore inside a word and an
+   * ampersand that starts no entity are left alone, because they are harmless and common in URLs.
    */
   private static final Pattern MARKUP =
       Pattern.compile("[\\\\`*<>|~\\[\\]]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])|&(?=#?[A-Za-z0-9]+;)");
@@ -24,11 +23,8 @@ public final class Documents {
   private Documents() {}
 
   /**
-   * Fills in a template, and escapes the values: as HTML for {@code .html}, as Markdown for {@code
-   * .md}, and otherwise as a JSON string.
-   *
-   * @param name the template's file name
-   * @param values a record or a map
+   * Fills in the Mustache template with this file name from a record or a map. Values are escaped
+   * as HTML for {@code .html}, as Markdown for {@code .md}, and otherwise as in a JSON string.
    */
   public static String write(String name, Object values) {
     Mustache.Escaper escape =
@@ -41,8 +37,8 @@ public final class Documents {
   }
 
   /**
-   * Fills in a template's text. A variable or section that the values lack is an error, so that a
-   * typo in a template does not go unnoticed.
+   * Fills in a template's text. An unknown variable or section is an error, so that typos are
+   * noticed.
    */
   static String fill(String template, Mustache.Escaper escape, Object values) {
     return Mustache.compiler()

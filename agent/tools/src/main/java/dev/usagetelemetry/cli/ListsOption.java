@@ -20,9 +20,10 @@ public final class ListsOption {
   private @Nullable String classPath;
 
   /**
-   * Reads a profile, and expands its lists of subtypes and methods from the class path.
+   * Reads the profile with this built-in id or file name. If {@code --classpath} is given, phrases
+   * such as {@code subtypes of ...} are expanded into lists.
    *
-   * @param remarks receives warnings about the class path and about entries that were left out
+   * @param remarks receives warnings about the class path and these lists
    */
   public NamedProfile read(String name, PrintWriter remarks) {
     var named =

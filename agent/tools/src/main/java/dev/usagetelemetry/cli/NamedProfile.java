@@ -23,14 +23,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A profile that the user has named on the command line, by a built-in id or as a file.
  *
- * @param text the profile's JSON, with its lists of subtypes and methods expanded
- * @param written the profile's JSON as its author wrote it, with line numbers
- * @param notes the entries that were left out of the expanded lists, and why
+ * @param text the profile's JSON after the expansion of phrases such as {@code subtypes of ...}
+ * @param written the JSON as its author wrote it, with line numbers
+ * @param notes why methods were left out of an expansion, or may be counted twice
  */
 public record NamedProfile(
     Profile profile, String text, Jsonc written, List<String> notes, boolean isBuiltIn) {
 
-  /** The largest profile that is read. The largest built-in profile has 13 KiB. */
+  /** The size limit of a profile file, far above that of any built-in profile (under 25 KiB). */
   private static final int MAX_FILE_BYTES = 1024 * 1024;
 
   /**
@@ -42,19 +42,16 @@ public record NamedProfile(
     return of(name).profile();
   }
 
-  /**
-   * Reads the profile with this built-in id or file name, and keeps its JSON too.
-   *
-   * @throws Command.Failed if there is no such profile, or it is invalid
-   */
   public static NamedProfile of(String name) {
     return of(name, List.of());
   }
 
   /**
-   * Reads a profile, and expands its lists of subtypes and methods from the server's classes.
+   * Reads the profile with this built-in id or file name, and expands phrases such as {@code
+   * subtypes of ...} into lists.
    *
-   * @param versions the jars and folders of each version of the server
+   * @param versions the jars and folders of each version of the server; nothing is expanded without
+   * any
    */
   public static NamedProfile of(String name, Collection<List<Path>> versions) {
     var builtIn = OwnJar.text("/profiles/" + name + ".json");
@@ -75,8 +72,8 @@ public record NamedProfile(
   }
 
   /**
-   * Returns whether the profile in this file has a list of subtypes or methods, which can be
-   * expanded only with the server's classes.
+   * Returns whether the profile in this file uses {@code subtypes of ...} or {@code methods with
+   * ...}, which need the server's classes to be expanded.
    */
   public static boolean asksForLists(String file) {
     var isAsked = new AtomicBoolean();
@@ -89,7 +86,7 @@ public record NamedProfile(
     try {
       maker.withLists(JsoncReader.read(inFile(file)));
     } catch (ProfileException | Command.Failed reportedWhenItIsRead) {
-      // The mistake is reported when the profile is read. Until then, the part before it decides.
+      // An invalid or unreadable profile is reported later, when it is read for use.
     }
     return isAsked.get();
   }
@@ -116,8 +113,8 @@ public record NamedProfile(
   }
 
   /**
-   * Returns a hint with a similar built-in id, or else with all of them; an empty string if the
-   * name does not look like an id.
+   * Returns the end of the error about an unknown profile: a similar built-in id, or else all of
+   * them. It is empty if the name does not look like an id.
    */
   private static String hint(String name) {
     return name.matches("[a-z0-9-]+") ? NearestKey.hint(name, BuiltIn.ids()) : "";

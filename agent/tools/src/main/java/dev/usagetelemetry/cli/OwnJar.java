@@ -59,7 +59,7 @@ public final class OwnJar {
         .collect(Collectors.joining());
   }
 
-  /** Returns the text of a resource in this jar, or null if there is no such resource. */
+  /** Returns the text of a resource in this jar, or null if it does not exist. */
   public static @Nullable String text(String name) {
     try (var in = OwnJar.class.getResourceAsStream(name)) {
       return in == null ? null : new String(in.readAllBytes(), UTF_8);

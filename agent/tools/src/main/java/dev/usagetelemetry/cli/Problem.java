@@ -13,7 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Prints a one-line error for wrong usage of a command, or for an expected failure such as a
+ * Prints the error message for wrong usage of a command, or for an expected failure such as a
  * missing file.
  */
 final class Problem {
@@ -29,8 +29,8 @@ final class Problem {
   }
 
   /**
-   * Prints one line for an expected failure. Rethrows any other exception, because a bug needs its
-   * stack trace.
+   * Prints the reason for an expected failure, such as an I/O error, and returns the exit status 1.
+   * Rethrows any other exception, because a bug needs its stack trace.
    */
   static int failed(Exception failure, CommandLine command) throws Exception {
     var reason = reason(failure);
@@ -61,8 +61,8 @@ final class Problem {
   }
 
   /**
-   * Prints a message without control characters other than line breaks. It may quote a file name
-   * that somebody else has chosen.
+   * Prints an error after the command's name, without control characters other than line breaks,
+   * because it may quote an untrusted file name.
    */
   private static void print(CommandLine command, String message) {
     var shown = message.lines().map(ShownText::printable).collect(Collectors.joining("\n"));

@@ -13,7 +13,7 @@ public final class Progress {
    * Returns whether the output goes to a terminal. From Java 22 on, a console exists even without a
    * terminal, so {@code Console.isTerminal} has to be asked.
    */
-  @SuppressWarnings("SystemConsoleNull") // the method also calls isTerminal
+  @SuppressWarnings("SystemConsoleNull") // A non-null console is also tested with isTerminal.
   private static boolean isTerminal() {
     var console = System.console();
     if (console == null) {
@@ -26,7 +26,6 @@ public final class Progress {
     }
   }
 
-  /** Shows the current step in place of the previous one, if the output is a terminal. */
   public static void show(String what) {
     if (TERMINAL) {
       System.err.print("\r" + what + " ...");

@@ -10,15 +10,16 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 
 /**
- * Prints this build's version and commit and, for a vendor's jar, the name of each product's set of
- * fields.
+ * Prints this build's version and commit. For each product that the jar was branded for, it also
+ * prints the fingerprint of the fields that may be sent.
  */
 @picocli.CommandLine.Command(name = "version", description = "Shows the version and the commit.")
 final class VersionCommand extends Command {
 
   @Override
   public Integer call() throws BadSetting {
-    // The isolated class loader does not serve the manifest.
+    // Open the jar directly, because this code's class loader cannot find the manifest as a
+    // resource.
     try (var jar = new JarFile(OwnJar.path().toFile())) {
       var manifest = jar.getManifest().getMainAttributes();
       out()

@@ -45,8 +45,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code brand}, which writes a copy of the agent's jar with a vendor's settings and
- * profiles inside. The vendor's users then have nothing to configure.
+ * Writes a copy of the agent's jar with a vendor's settings and profiles inside, so that the
+ * vendor's users have nothing to configure.
  */
 @picocli.CommandLine.Command(
     name = "brand",
@@ -204,8 +204,8 @@ public final class BrandCommand extends Command {
   }
 
   /**
-   * Tells the vendor that the jar reports only the named products, and no longer the other built-in
-   * ones.
+   * Tells the vendor on standard error which products the new jar reports, if any, because {@code
+   * --profile} turns off all others.
    */
   private void reportSilentServers(Collection<NamedProfile> included) {
     var reporting = products(included).stream().map(Profile::id).toList();
@@ -233,10 +233,6 @@ public final class BrandCommand extends Command {
         .toList();
   }
 
-  /**
-   * Adds the vendor's facts, the list of network services, and the fields and schemas of earlier
-   * releases to the jar.
-   */
   private void addDocuments(
       BrandedJar branded, Map<String, String> brand, Collection<NamedProfile> named)
       throws BadSetting, IOException {
@@ -277,10 +273,7 @@ public final class BrandCommand extends Command {
     }
   }
 
-  /**
-   * Returns a summary of the jar's settings, profiles and signature, so that the vendor can check
-   * them.
-   */
+  /** Returns a one-line summary of the jar's setting keys, profiles and signature. */
   private static String account(
       Set<String> keys, Collection<NamedProfile> profiles, @Nullable JarSigner signer) {
     var words = new ArrayList<String>();
@@ -297,8 +290,8 @@ public final class BrandCommand extends Command {
   }
 
   /**
-   * Writes the jar into a temporary folder, and then moves it into place. So nobody sees a
-   * half-written jar, and nothing is written through an existing symbolic link.
+   * Writes the jar into a temporary folder and then moves it into place, so that nobody sees a
+   * half-written jar and nothing is written through a symbolic link.
    */
   private void write(BrandedJar branded, @Nullable JarSigner signer)
       throws IOException, InterruptedException {
@@ -356,8 +349,8 @@ public final class BrandCommand extends Command {
   }
 
   /**
-   * Fails if there is nothing to put into the jar, or if a setting is invalid or not allowed for a
-   * vendor.
+   * Fails if none of {@code --set}, {@code --profile} and {@code --support-ends} is given, or if a
+   * setting is invalid or not allowed for a vendor.
    */
   private void requireUsable() {
     if (settings.isEmpty() && profiles.isEmpty() && supportEnds == null) {
@@ -370,7 +363,8 @@ public final class BrandCommand extends Command {
     }
     try {
       var read = new HashMap<>(settings);
-      // Settings such as "format" and "headers" are validated only if there is an endpoint.
+      // Add a dummy endpoint if there is none, because settings such as "format" and "headers" are
+      // validated only with an endpoint.
       read.putIfAbsent("endpoint", "https://localhost/");
       Settings.read(null, Processing.NOTHING_SET, read);
     } catch (BadSetting bad) {

@@ -25,10 +25,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Builds a branded jar, which is a copy of the agent's jar with a vendor's settings and profiles
- * inside.
- */
+/** Builds a copy of the agent's jar with a vendor's settings and profiles inside. */
 final class BrandedJar {
 
   static final String BRAND = "agent/brand.properties";
@@ -48,12 +45,11 @@ final class BrandedJar {
   private final Map<String, Profile> addedProfiles;
 
   /**
-   * Collects the contents of the jar, and writes nothing yet.
+   * Collects the contents of the jar.
    *
    * @param properties the vendor's settings, as a properties file
-   * @param decidesWhatAServerIs whether the settings let a JVM without a profile report, so that
-   *     the agent must start in every JVM
-   * @param files the entries to add or replace, by name
+   * @param decidesWhatAServerIs whether the settings can make any JVM count as a server, so that
+   * the agent must start in every JVM
    */
   BrandedJar(
       String properties,
@@ -81,8 +77,8 @@ final class BrandedJar {
   }
 
   /**
-   * Writes the branded jar. Entries keep their order and times, so that the same input gives the
-   * same jar. The agent's own signature is left out, because it would no longer be valid.
+   * Writes the branded jar, without the agent's signature, which would be invalid. Entry times are
+   * copied, so that the same input gives the same jar.
    *
    * @param ours the agent's jar
    * @param to the file to create, which must not exist yet
@@ -139,7 +135,6 @@ final class BrandedJar {
     }
   }
 
-  /** Returns the manifest without the digests that a signer has added for each entry. */
   private static byte[] withoutDigests(Manifest manifest, byte[] asItIs) throws IOException {
     if (manifest.getEntries().isEmpty()) {
       return asItIs;
@@ -153,8 +148,8 @@ final class BrandedJar {
   }
 
   /**
-   * Returns the index of profile headers, with the added profiles in place of the built-in ones
-   * that they replace.
+   * Returns the new text of the index that has one summary line for each profile. The vendor's
+   * profiles are appended, and replace those with the same id.
    */
   private String headers(String ours) {
     var kept = ours.lines().filter(line -> !addedProfiles.containsKey(line.split("\t", -1)[0]));
@@ -164,8 +159,8 @@ final class BrandedJar {
   }
 
   /**
-   * Returns the index of hooks, with the hooks of the added profiles in place of those that they
-   * replace.
+   * Returns the lines of the new jar's index of hooked methods. The hooks of the vendor's profiles
+   * are appended, and replace those of profiles with the same id.
    */
   private List<String> index(JarFile from) throws IOException {
     try (var in = from.getInputStream(from.getEntry(INDEX))) {

@@ -8,16 +8,16 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Recognizes a jar that {@code brand} has written, and may therefore overwrite. An application's
- * jar into which a build has merged a branded jar does not count, because overwriting it would lose
- * the application.
+ * Recognizes a jar that {@code brand} has written and may overwrite. An application's jar with a
+ * branded jar merged into it does not count, because the application would be lost.
  */
 final class EarlierBrand {
 
   private static final String ENTRY = "dev/usagetelemetry/entry/Premain.class";
 
   /**
-   * The prefixes of all entries that a branded jar can have. {@code BuiltJarIT} has the same list.
+   * The name prefixes of a branded jar's files, apart from signature files. {@code BuiltJarIT} has
+   * a more detailed list.
    */
   private static final List<String> OURS =
       List.of(

@@ -13,29 +13,26 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Patches the list of hooked class names into the class file of {@code entry.Dormant} in a branded
- * jar. {@code Dormant} looks up every class that the JVM loads in that list. The list is recognized
- * as the only string constant there that begins with a space.
+ * Patches the names of the hooked classes into a branded jar's {@code Dormant} class, which starts
+ * the agent when the JVM loads one of them. The list of names is the only string constant there
+ * that begins with a space.
  */
 final class HookedNames {
 
-  /** The jar entry of the class that has the list of hooked class names. */
   static final String CLASS_FILE = "dev/usagetelemetry/entry/Dormant.class";
 
   /**
-   * The largest list that fits into a string constant. A constant has at most 65,535 bytes of
-   * modified UTF-8, which can be 1.5 times as long as UTF-8. With a longer list, the agent gets an
-   * empty one, and starts fully in every JVM.
+   * The size limit of the list of hooked class names, in UTF-8. The list must fit into a string
+   * constant: 65,535 bytes of modified UTF-8, which can be 1.5 times as long.
    */
   private static final int MAX_LIST_BYTES = 43_000;
 
   private HookedNames() {}
 
   /**
-   * Returns the class file of {@code Dormant} with the names of the classes that this index hooks.
-   *
-   * @param index the lines of the hook index. If it is empty or has too many names, the agent
-   *     starts fully in every JVM.
+   * Returns the class file of {@code Dormant} with a new list of the classes whose loading starts
+   * the agent, taken from the index of hooks. If there are none or too many, the agent starts in
+   * every JVM.
    */
   static byte[] replaceIn(byte[] classFile, Collection<String> index) {
     var all = HookLineWriter.classNames(index);

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Checks the {@code capture} part of a profile. A hook whose method exists in no version of the
- * server is an error, unless another hook of the profile can replace it.
+ * Checks that the methods which a profile hooks to capture objects or count calls exist in the
+ * given versions of the server.
  */
 final class CaptureCheck {
 
@@ -27,11 +27,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Returns the findings about the profile's captures (objects that hooks take from the server) in
-   * the given versions.
-   *
-   * @param causes instead receives the captures that no version has, so that their fields are not
-   *     reported one by one
+   * Returns the findings about the objects that a profile's hooks capture. An object that no server
+   * version has goes to {@code causes} instead, so that its fields are not reported one by one.
    */
   static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
     var check = new CaptureCheck(versions, causes, new ArrayList<>());
@@ -41,8 +38,8 @@ final class CaptureCheck {
         check.alternative(hook, profile.hooks());
         check.findings.addAll(check.misled("capture." + hook.slot(), List.of(hook)));
       } else if (hook.effect() == Hook.Effect.LOWER) {
-        // A counter of a peak is useless without the hook that decrements it, so that hook is
-        // checked separately.
+        // The hook that decrements a peak counter is checked as its own group, because the counter
+        // is useless without it.
         bySlot.computeIfAbsent(hook.slot() + ".until", slot -> new ArrayList<>()).add(hook);
       } else {
         bySlot.computeIfAbsent(hook.slot(), slot -> new ArrayList<>()).add(hook);
@@ -56,8 +53,9 @@ final class CaptureCheck {
   }
 
   /**
-   * Returns the hooks of other captures that also signal the server's start, for example in older
-   * versions. Hooks with {@code after} do not count, because they may never fire.
+   * Returns the hooks that signal the server's start and belong to a capture other than {@code
+   * slot}. Hooks that wait for another capture ({@code after}) are left out, because they may never
+   * fire.
    */
   private static List<Hook> otherStarts(String slot, Profile profile) {
     return profile.hooks().stream()
@@ -115,8 +113,9 @@ final class CaptureCheck {
   }
 
   /**
-   * Reports a hook whose method exists in no version of the server: as a note if another hook of
-   * its capture does the same job, otherwise as an error. Refused hooks are reported elsewhere.
+   * Reports a hook whose method exists in no version of the server: as a note if an existing hook
+   * can replace it, otherwise as an error. A method that exists but cannot be hooked is reported
+   * elsewhere.
    */
   private void alternative(Hook hook, List<Hook> all) {
     if (isNowhere(hook) && versions.matching(resolver -> isRefused(resolver, hook)).isEmpty()) {
@@ -126,8 +125,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Returns whether one hook can replace the other: both belong to the same capture, both or
-   * neither come from {@code until}, and they count under the same label.
+   * Returns whether one hook can replace the other: they have the same capture and counting label,
+   * and both or neither are {@code until} hooks, which remove an object or count down.
    */
   private static boolean hasSameJob(Hook one, Hook other) {
     return one.slot().equals(other.slot())
@@ -136,9 +135,9 @@ final class CaptureCheck {
   }
 
   /**
-   * Marks a hook's capture as optional if a hook that does exist can replace it, as another
-   * version's start hook can. Does the same for each capture that this hook waits for and a
-   * replacement does not.
+   * Marks the capture (named server object) that a hook fills as optional, if this hook or an
+   * equivalent one exists in some version of the server. A capture that the hook waits for is
+   * marked too, if an equivalent hook does not need it.
    */
   private void excuseIfReplaced(Hook hook, List<Hook> all) {
     var replacements =
@@ -161,8 +160,8 @@ final class CaptureCheck {
   }
 
   /**
-   * Returns the names of the captures that a hook waits for in {@code after} or compares with in
-   * {@code if}. The list has an empty name if there is no {@code after}.
+   * Returns the names of the captured objects that a hook waits for ({@code after}) or compares
+   * with ({@code if}). The first name is an empty string if there is no {@code after}.
    */
   private static List<String> awaitedBy(Hook hook) {
     var condition = hook.condition();

@@ -96,8 +96,8 @@ public final class CheckCommand extends Command {
   }
 
   /**
-   * Returns a note for each entry of {@code parts} that is not a built-in profile's id. Such an
-   * entry may be a typo, or name another profile of the user.
+   * Returns a note for each id in the profile's {@code parts} that no built-in profile has. It is
+   * no error, because the id may name another profile of the user.
    */
   private static List<Finding> unknownParts(Profile profile) {
     var known = BuiltIn.ids();
@@ -109,14 +109,13 @@ public final class CheckCommand extends Command {
         .toList();
   }
 
-  /** Counts the findings that fail the check: all except notes. */
   private static long count(List<Finding> findings) {
     return findings.stream().filter(finding -> finding.severity() != Finding.Severity.NOTE).count();
   }
 
   /**
-   * Returns a function that gives a finding's prefix {@code FILE:LINE: }, which editors can open. A
-   * built-in profile has no file, so its prefix is empty.
+   * Returns a function that gives a finding's prefix {@code FILE:LINE: } for editors, or an empty
+   * prefix for a built-in profile.
    */
   private Function<Finding, String> places(NamedProfile named) {
     if (named.isBuiltIn()) {
@@ -162,8 +161,8 @@ public final class CheckCommand extends Command {
   }
 
   /**
-   * Names a version after its only jar or folder. A longer class path gets a number, because the
-   * whole path would be unreadable.
+   * Returns the display name of a server version: the path of its only jar or folder, or else
+   * "class path N", because a whole class path would be unreadable.
    */
   private static String name(List<Path> places, int number) {
     return places.size() == 1 ? places.get(0).toString() : "class path " + number;

@@ -11,21 +11,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects the captures and {@code let}s that resolve in no version of the server. If twenty fields
- * depend on such a capture, the user gets one finding at the capture instead of twenty at the
- * fields.
+ * Collects a profile's captured objects and named expressions that resolve in no version of the
+ * server, so that they are reported instead of every dependent field.
  */
 final class CommonCauses {
 
   /**
-   * The captures and named expressions that no version has, keyed by the result of resolving a
-   * field that uses them.
+   * The captured objects and named expressions that resolve in no version of the server, keyed by
+   * the failure that a field using them gets.
    */
   private final Map<Missing, Cause> causes = new LinkedHashMap<>();
 
   /**
-   * The names of the captures and lets (named expressions) that the profile can do without, because
-   * it has an alternative or tests them with {@code exists}.
+   * The names of the captured objects and named expressions that the profile can do without,
+   * because it has an alternative or tests them with {@code exists}.
    */
   private final Set<String> optional = new HashSet<>();
 
@@ -44,17 +43,14 @@ final class CommonCauses {
     }
   }
 
-  /**
-   * Records a let (a named expression of the profile) that resolves in no version of the server.
-   */
   void addLet(String name, Missing missing) {
     causes.putIfAbsent(
         missing, new Cause(name, "let." + name, "resolves in no version: " + missing.why(), false));
   }
 
   /**
-   * Marks all captures and lets that this expression uses as optional, because the expression has
-   * an alternative or is tested with {@code exists}.
+   * Marks the captured objects and named expressions that this expression uses, also indirectly, as
+   * ones that the profile can do without.
    */
   void excuse(Expr expression, Map<String, List<Expr>> lets) {
     if (expression instanceof Expr.Name name && optional.add(name.name())) {
@@ -72,9 +68,9 @@ final class CommonCauses {
   }
 
   /**
-   * Records a capture that exists in no version.
+   * Records that a captured object exists in no version of the server.
    *
-   * @param isError whether to report an error even if the capture is optional
+   * @param isError whether to report an error even if the profile can do without the object
    */
   void addCapture(String slot, String what, boolean isError) {
     causes.put(new Missing.NoCapture(slot), new Cause(slot, "capture." + slot, what, isError));
@@ -97,8 +93,9 @@ final class CommonCauses {
   }
 
   /**
-   * Returns one finding for each missing capture or named expression. It is a note only if the
-   * profile can do without it, no field depends on it, and it was not recorded as an error.
+   * Returns one finding for each captured object or named expression that no version of the server
+   * has. It is an error, unless the profile can do without it, no field depends on it, and it was
+   * not recorded as an error.
    */
   List<Finding> findings() {
     var findings = new ArrayList<Finding>();

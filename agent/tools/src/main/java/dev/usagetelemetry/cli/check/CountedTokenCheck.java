@@ -14,12 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks a field that counts calls separately for each value, such as an argument. It finds listed
- * values that can never occur, such as a misspelled enum constant.
+ * Checks a field that counts calls by a value, such as an argument, for listed values that can
+ * never occur, such as a misspelled enum constant.
  */
 final class CountedTokenCheck {
 
-  /** Limits the output, because one wrong {@code take} can make hundreds of texts wrong. */
+  /**
+   * Limits the findings about one field's impossible values, because a hook that counts by the
+   * wrong argument can cause hundreds.
+   */
   private static final int MAX_FINDINGS = 10;
 
   private CountedTokenCheck() {}

@@ -35,10 +35,6 @@ final class ExpressionCheck {
     this.operands = new OperandCheck(causes);
   }
 
-  /**
-   * Returns how many expressions could be checked only in part, because the class files do not give
-   * the type of a step.
-   */
   int partlyFollowed() {
     return partlyFollowed;
   }
@@ -46,8 +42,6 @@ final class ExpressionCheck {
   /**
    * Returns the problems inside an expression, such as missing operands, impossible comparisons and
    * side effects. That the whole expression has no value is left for the caller to report.
-   *
-   * @param resolving resolves the expression in one version
    */
   List<Finding> findings(String where, Function<TypeResolver, ResolvedType> resolving) {
     var all = new ArrayList<ResolutionNotes>();
@@ -77,8 +71,8 @@ final class ExpressionCheck {
         .forEach(
             what ->
                 findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
-    // Find a member that is tested with "exists" and that every version lacks. Each version lists
-    // it at most once.
+    // Collect the members that are tested with "exists" and are missing, once for each version of
+    // the server that lacks them.
     var never = noted(all, each -> each.testedWithExists).toList();
     never.stream()
         .filter(each -> Collections.frequency(never, each) == versions.size())
@@ -114,9 +108,8 @@ final class ExpressionCheck {
   }
 
   /**
-   * Returns whether the field is in a section that the profile lists as {@code slow}. Such a
-   * section may query a database, so a method that opens a connection or waits is only a note
-   * there.
+   * Returns whether the profile lists this field or its section as {@code slow}. Such a field may
+   * query a database, so a side effect found in a called method's body is only a note there.
    */
   private boolean isSlow(String where) {
     return profile.slow().stream()

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the steps of a profile that might do more than read, from the profile's text alone. It is
- * used if the server's class files are not given.
+ * Finds the steps of a profile that might do more than read, from its text alone, for a check
+ * without class files.
  */
 final class ForbiddenSteps {
 

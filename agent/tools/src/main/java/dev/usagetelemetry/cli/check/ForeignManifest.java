@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Warns of {@code manifest('...')} without a class in a product that a framework starts. That call
- * reads the framework's manifest, and the framework's version is easily mistaken for the product's.
+ * Warns if a product that a framework starts uses {@code manifest('...')} without naming a class.
+ * That call reads the framework's manifest, whose version is easily mistaken for the product's.
  */
 final class ForeignManifest {
 

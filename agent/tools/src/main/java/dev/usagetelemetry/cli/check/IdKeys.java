@@ -9,8 +9,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Warns if a profile sends ids under keys that the collector does not recognize. The collector
- * identifies nodes and installations only by a few fixed keys.
+ * Warns if a profile sends ids, but not under the fixed keys by which the collector distinguishes
+ * nodes and installations.
  */
 final class IdKeys {
 

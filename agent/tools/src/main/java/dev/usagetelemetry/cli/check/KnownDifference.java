@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 record KnownDifference(String place, @Nullable String version) {
 
-  /** Reads {@code FIELD} or {@code FIELD@VERSION}. */
   static KnownDifference of(String typed) {
     var parts = typed.split("@", 2);
     return new KnownDifference(parts[0].strip(), parts.length == 1 ? null : parts[1].strip());
   }
 
   /**
-   * Turns the findings about accepted differences between versions into notes, and adds a note for
-   * each accepted difference that does not occur. Errors stay errors.
+   * Returns the findings with each difference between server versions that {@code --accept} names
+   * turned into a note. An accepted difference that does not occur gets a note too. Errors stay
+   * errors.
    */
   static List<Finding> accept(List<KnownDifference> known, List<Finding> findings) {
     var result = new ArrayList<Finding>();

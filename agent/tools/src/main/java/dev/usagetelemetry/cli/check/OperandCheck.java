@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds operands that the agent would silently skip. A missing field is left out of the message,
- * but a missing operand gives a wrong value: without {@code observers}, {@code count(voters,
- * observers)} counts only the voters.
+ * Finds operands that the agent would silently skip, which gives a wrong value: without {@code
+ * observers}, {@code count(voters, observers)} counts only the voters.
  */
 final class OperandCheck {
   /** The hint that follows an error about a name that no version has. */
@@ -25,10 +24,9 @@ final class OperandCheck {
   }
 
   /**
-   * Reports an expression's optional operands, such as one side of {@code or}, that exist in no
-   * version of the server, and each version that lacks more of them than another.
-   *
-   * @param byVersion the notes of each version in which the expression has a value
+   * Reports operands that the agent would silently skip, such as an unresolved side of {@code or}.
+   * One that no server version has is an error. A version that skips all that another skips, and
+   * more, is reported as a difference.
    */
   List<Finding> findings(String where, Map<String, ResolutionNotes> byVersion) {
     var findings = new ArrayList<Finding>();
@@ -59,8 +57,9 @@ final class OperandCheck {
   }
 
   /**
-   * Returns whether one version skips all operands that the other skips, and more. If two versions
-   * skip different operands, a member was probably just renamed, and the profile names both.
+   * Returns whether the first map of unresolved operands has all keys of the second, and more. If
+   * two server versions merely lack different operands, a member was probably renamed and the
+   * profile names both.
    */
   private static boolean skipsMore(Map<String, Missing> ofOne, Map<String, Missing> ofOther) {
     return ofOne.size() > ofOther.size() && ofOne.keySet().containsAll(ofOther.keySet());

@@ -27,10 +27,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a profile against the class files of one or more versions of its server. A value of the
- * wrong type is an error. So is a name that no version has, unless the profile offers an
- * alternative or tests it with {@code exists}. A name that only some versions have is reported too,
- * since it may have been renamed.
+ * Checks a profile against the class files of one or more versions of its server, for wrong types,
+ * side effects and missing names.
  */
 public final class ProfileCheck {
 
@@ -48,10 +46,9 @@ public final class ProfileCheck {
   private int checked;
 
   /**
-   * Reads the classes of each version, and fails if a version has none.
+   * Reads the classes of each server version, and fails if a version has none.
    *
-   * @param versions the jars and folders of each version, by the version's name
-   * @throws IOException if a jar or folder cannot be read
+   * @param versions the jars and folders of each version, by its name
    */
   public ProfileCheck(Profile profile, Map<String, List<Path>> versions) throws IOException {
     this(profile, Versions.of(profile, Versions.read(versions)));
@@ -64,7 +61,10 @@ public final class ProfileCheck {
     this.expressions = new ExpressionCheck(profile, versions, causes);
   }
 
-  /** Creates a check against class files that have already been read, by the version's name. */
+  /**
+   * Creates a check from class files that have already been read, keyed by the name of the server's
+   * version.
+   */
   public static ProfileCheck against(Map<String, ClassFiles> versions, Profile profile) {
     return new ProfileCheck(profile, Versions.of(profile, versions));
   }
@@ -80,8 +80,8 @@ public final class ProfileCheck {
           .lets()
           .forEach(
               (name, let) -> {
-                // A let that uses "it" is checked where it is used, because only there is the
-                // element's type known.
+                // A named expression that uses "it" (a container's current element) is checked
+                // where it is used, because only there is the element's type known.
                 if (!ofEachElement.contains(name)) {
                   checkAlternatives(LET + name, let);
                 } else {
@@ -123,8 +123,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Returns how many expressions could be checked only in part. A typo in their remaining steps is
-   * not found.
+   * Returns how many expressions could be checked only up to a step whose type the class files do
+   * not give.
    */
   public int partlyFollowed() {
     return expressions.partlyFollowed();
@@ -145,8 +145,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Checks the condition that reads the product's own telemetry switch. Every version needs it,
-   * because the agent sends nothing while it cannot read the switch.
+   * Checks the expressions that read the product's own telemetry switch. One must resolve in each
+   * version of the server, because the agent sends nothing while it cannot read the switch.
    */
   private void checkOptOut(List<Expr> alternatives) {
     checkAlternatives("optOut", alternatives);
@@ -186,7 +186,7 @@ public final class ProfileCheck {
           (resolver, each) -> resolver.elementsOf(List.of(each)));
     } else if (versions.matching(resolver -> element.in(resolver) instanceof Missing).size()
         == versions.size()) {
-      return; // the missing container has its own finding
+      return; // The container resolves in no version, which is reported elsewhere.
     } else if (kind instanceof FieldKind.Versions listed) {
       checkAlternatives(where + ".token", listed.name(), element);
       checkAlternatives(where + ".version", listed.version(), element);
@@ -256,8 +256,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Checks the conditions that choose a token. Unlike alternatives, each condition must resolve,
-   * because the agent would otherwise skip it and send a wrong token.
+   * Checks the conditions that choose which word a field sends. Each must resolve, because the
+   * agent would otherwise skip it and send a wrong word.
    */
   private void checkConditions(String where, List<Expr> conditions, Element element) {
     Function<TypeResolver, ResolvedType> all =
@@ -282,8 +282,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Reports a field that has no value in some or all versions of the server. A let (named
-   * expression) is reported only if it has a value in none.
+   * Reports a field that has no value in some or all versions of the server. A named expression
+   * ({@code let}) is reported only if it has a value in no version.
    */
   private void checkValue(
       String where, Element element, Function<TypeResolver, ResolvedType> resolving) {
@@ -321,8 +321,8 @@ public final class ProfileCheck {
   }
 
   /**
-   * Reports a member that an expression tests with {@code exists} and that only some versions have,
-   * because the member may have been renamed.
+   * If the whole expression is an {@code exists} test that holds in only some versions of the
+   * server, reports the other versions, because the tested member may have been renamed.
    */
   private void checkExists(String where, Expr expression) {
     if (expression instanceof Expr.Unary unary && unary.question() == Expr.Question.EXISTS) {
@@ -333,10 +333,7 @@ public final class ProfileCheck {
     }
   }
 
-  /**
-   * Checks each {@code logger} expression in the profile's {@code log}. The other entries there
-   * name logging frameworks, which need no check.
-   */
+  /** Checks the expressions in the profile's {@code log} that lead to a logger of the server. */
   private void checkLoggers() {
     var loggers =
         profile.header().log().stream()

@@ -14,8 +14,8 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
 /**
- * Finds expressions whose result has a type that the profile cannot use there, such as a string for
- * a flag. Each expression is reported once, for the first version with the problem.
+ * Finds expressions whose result has the wrong type, such as a string for a flag. Only the first
+ * server version with the problem is reported.
  */
 final class ResultTypeCheck {
 
@@ -25,7 +25,6 @@ final class ResultTypeCheck {
     this.versions = versions;
   }
 
-  /** Checks that an expression's result can become a message field of this kind. */
   List<Finding> value(String where, FieldKind kind, Expr expression) {
     return check(
         where,

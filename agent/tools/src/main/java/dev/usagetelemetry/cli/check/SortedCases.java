@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Warns if a JSON formatter seems to have sorted the conditions that choose a token. Their order
- * matters, because the first true condition wins. A profile counts as sorted if its top-level keys
- * are in alphabetical order, which no author would write by hand.
+ * Warns if a JSON formatter seems to have sorted a profile's conditions, whose order matters
+ * because the first true one chooses the value to send. The sign of a formatter is that the
+ * top-level keys are in alphabetical order too.
  */
 final class SortedCases {
 
@@ -44,8 +44,9 @@ final class SortedCases {
   }
 
   /**
-   * Returns whether an object is a sorted map from conditions to tokens. A field that is merely
-   * named {@code state} is not, because its values do not all look like tokens.
+   * Returns whether an object has several keys in alphabetical order, and only capitalized words as
+   * values. This distinguishes a sorted table of conditions from a field that is merely named
+   * {@code state}.
    */
   private static boolean isCases(Jsonc.Obj object) {
     return object.members().size() > 1

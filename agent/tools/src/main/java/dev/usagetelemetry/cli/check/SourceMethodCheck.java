@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds hooks whose method exists, but which would not fire exactly once for each call in the
- * source code. That happens with methods that a compiler generates, and with overloads that call
- * each other.
+ * Finds hooks that would not fire exactly once for each call in the source code, as with
+ * compiler-generated methods and overloads that call each other.
  */
 final class SourceMethodCheck {
 
@@ -19,10 +18,10 @@ final class SourceMethodCheck {
 
   /**
    * Returns an error if a hook cannot be placed in this version of the server, or a note if it
-   * would not fire exactly once for each call. Either may suggest another method to hook.
+   * would not fire exactly once for each call.
    *
-   * @param alternatives the other hooks of the same capture; if one of them already hooks that
-   *     other method, the result is empty
+   * @param alternatives the hooks of the same capture. A problem is not reported if one of them
+   * already hooks the method that would be suggested instead.
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {
@@ -33,7 +32,8 @@ final class SourceMethodCheck {
     }
     var exact = version.onceForEachCall(hook);
     if (exact instanceof Placement.Refused refused) {
-      // A generated "main" is fine to hook, because the JVM's own call always goes through it.
+      // A compiler-generated "main" gets no note, because the JVM's own call always goes through
+      // it.
       return Optional.of(Finding.note(where, place + refused.advice(hook.point())))
           .filter(any -> !isCovered(refused, alternatives) && !hook.method().equals("main"));
     }

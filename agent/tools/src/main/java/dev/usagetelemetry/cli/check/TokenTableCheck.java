@@ -13,18 +13,16 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Finds texts in a field's {@code of} table that the server's value can never have, such as a
- * renamed enum constant. Without this check, the new constant would silently be sent as the {@code
- * else} token.
+ * Finds keys in a field's {@code of} table (from the server's values to sent words) that can never
+ * occur, such as an enum constant's old name. The renamed constant would silently be sent as the
+ * fallback word.
  */
 final class TokenTableCheck {
   private TokenTableCheck() {}
 
   /**
    * Reports each key of a field's {@code of} table (from the server's values to sent words) that
-   * the value can have in no version.
-   *
-   * @param values resolves an expression to the type of the value that is looked up in the table
+   * can occur in no version of the server.
    */
   static List<Finding> findings(
       String where,
@@ -54,8 +52,8 @@ final class TokenTableCheck {
             .toList();
     var findings = new ArrayList<Finding>();
     for (var text : whyNever.entrySet()) {
-      // An impossible key is only a note if a possible key maps to the same word, or if one of the
-      // field's expressions resolves in none of the given versions.
+      // A table key that never occurs is only a note if a possible key maps to the same word, or if
+      // one of the field's expressions resolves in none of the given server versions.
       var isMistake =
           knowsAllAlternatives && !reachable.contains(table.tokens().get(text.getKey()));
       text.getValue()

@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Notes the names in a profile that the server looks up only at run time, such as MBeans, metrics
- * and map keys. Class files cannot confirm them, so a typo would silently leave a field out. A key
- * gets no note if some class has it as a string literal.
+ * Warns of names in a profile that class files cannot confirm, where a typo would silently leave a
+ * field out: MBeans, and map keys or string arguments that no class has as a literal.
  */
 final class UncheckedNames {
 

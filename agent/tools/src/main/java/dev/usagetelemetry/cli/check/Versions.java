@@ -18,8 +18,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * The versions of a server that a profile is checked against, in the order in which the user gave
- * them.
+ * The versions of a server that a profile is checked against, each with its name and its classes.
  */
 final class Versions {
 
@@ -93,10 +92,6 @@ final class Versions {
     return why(all().iterator().next(), expr);
   }
 
-  /**
-   * Returns why an expression does not resolve in this version of the server, or the expression's
-   * own text if it does.
-   */
   String why(String version, Expr expr) {
     return why(Objects.requireNonNull(byName.get(version)), expr);
   }

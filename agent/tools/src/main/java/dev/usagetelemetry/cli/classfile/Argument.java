@@ -11,7 +11,7 @@ public record Argument(JavaType type, @Nullable Object literal) {
 
   /**
    * Returns whether the agent could pass this argument for a parameter of this type. An argument
-   * that is not a literal always fits, because its value may be of a subclass.
+   * that is not a literal always fits, because its class is known only at run time.
    */
   boolean fits(JavaType parameter, ClassFiles classes) {
     if (literal == null || parameter.isUnknown()) {

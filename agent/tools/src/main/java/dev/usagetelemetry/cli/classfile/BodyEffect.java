@@ -24,17 +24,20 @@ final class BodyEffect extends MethodVisitor {
   private static final String SCALA_LAZY_SUFFIX = "$lzycompute";
 
   /**
-   * Describes the chain of calls that has led to the scanned method.
+   * The chain of calls that has led to the scanned method.
    *
-   * @param depth the number of calls in the chain
-   * @param made the classes that these callers have instantiated. Changing such a new object is no
-   *     side effect.
+   * @param depth the number of calls
+   * @param made the classes that the callers have instantiated, since changing a new object is no
+   * side effect
    */
   record Caller(int depth, Set<String> made) {
     static final Caller NONE = new Caller(0, Set.of());
   }
 
-  /** Finds the side effect of another method of the server that the scanned method calls. */
+  /**
+   * Finds a side effect in a server method that the scanned method calls; the result is empty if
+   * none is found.
+   */
   interface Callees {
     Optional<String> effectOf(String owner, String method, String descriptor, Caller caller);
   }
@@ -48,14 +51,14 @@ final class BodyEffect extends MethodVisitor {
   private final Set<String> read = new HashSet<>();
 
   /**
-   * The fields that were read before a branch. A later write to such a field is taken for lazy
-   * initialization, as in {@code if (cache == null) cache = ...}.
+   * The names of the fields that were read before a branch. A later write to one may be harmless
+   * lazy initialization, as in {@code if (cache == null) cache = compute()}.
    */
   private final Set<String> tested = new HashSet<>();
 
   /**
-   * Whether the method has read a collection from a field. Otherwise, any collection that it
-   * changes has come from its caller.
+   * Whether the scanned method has read a field of a collection type from {@code java.util}. If
+   * not, a collection that it changes is assumed to come from its caller.
    */
   private boolean hasOwnCollection;
 
@@ -106,8 +109,9 @@ final class BodyEffect extends MethodVisitor {
   }
 
   /**
-   * Returns whether objects of this class are temporary helpers of a caller: a builder, or an
-   * object that the caller has created to collect its result.
+   * Returns whether changes to objects of this class count as harmless, because it is named like a
+   * builder or a calling method has instantiated it. Always false in the method where the scan
+   * began.
    */
   private boolean isScratch(String owner) {
     var type = owner.replace('/', '.');
@@ -147,7 +151,7 @@ final class BodyEffect extends MethodVisitor {
       read.add(field);
       hasOwnCollection |= JdkEffects.isCollection(descriptor.substring(1));
     } else if (made.contains(owner) || (opcode == Opcodes.PUTFIELD && isScratch(owner))) {
-      return; // writing to a new object is no side effect
+      return; // Writing to a new object or a builder is no side effect.
     } else if (isConstant || read.contains(field) || !tested.contains(field)) {
       note("writes the field " + field);
     }
@@ -191,7 +195,7 @@ final class BodyEffect extends MethodVisitor {
     isConstant = false;
     var result = Type.getReturnType(descriptor).getInternalName();
     if (opcode == Opcodes.INVOKESTATIC && called.startsWith("new")) {
-      made.add(result); // a factory such as Lists.newArrayList()
+      made.add(result); // Treat a factory such as Lists.newArrayList() like "new".
     } else if (owner.equals("java/util/stream/Stream") && called.equals("collect")) {
       made.add("java/util/Collection");
     }

@@ -19,8 +19,8 @@ import net.bytebuddy.jar.asm.ClassReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the classes of one version of a server, and their supertypes and subtypes. It also finds
- * the JDK's classes.
+ * Looks up the classes of one version of a server and of the JDK, with their supertypes and
+ * subtypes.
  */
 public final class ClassFiles {
 
@@ -34,8 +34,8 @@ public final class ClassFiles {
   private final Map<String, List<ClassShape>> above = new HashMap<>();
 
   /**
-   * Caches the names of each class's supertypes, because every step of every expression asks for
-   * the same few classes.
+   * Caches the names of each class's supertypes, because expressions use the same few classes again
+   * and again.
    */
   private final Map<String, Set<String>> namesAbove = new HashMap<>();
 
@@ -61,7 +61,6 @@ public final class ClassFiles {
     return bytes.keySet();
   }
 
-  /** Returns the server's own classes, without the JDK's. */
   public Stream<ClassShape> shapes() {
     return names().stream().flatMap(name -> find(name).stream());
   }
@@ -85,7 +84,6 @@ public final class ClassFiles {
     return Optional.ofNullable(bytes.get(name));
   }
 
-  /** Finds a class of the server or of the JDK. */
   public Optional<ClassShape> find(String name) {
     return shapes.computeIfAbsent(name, any -> read(name, ClassShape::read));
   }
@@ -116,10 +114,7 @@ public final class ClassFiles {
     }
   }
 
-  /**
-   * Returns a hint such as " (did you mean a.B?)" for a missing class, or an empty string. A class
-   * of the same name in another package is preferred to one with a similar name.
-   */
+  /** Returns a hint such as " (did you mean a.B?)" for a missing class, or an empty string. */
   public String suggestName(String missing) {
     var simple = missing.substring(missing.lastIndexOf('.') + 1);
     for (var name : bytes.keySet()) {
@@ -132,8 +127,8 @@ public final class ClassFiles {
   }
 
   /**
-   * Returns the binary name of a nested class that was written with a dot, such as {@code
-   * a.Outer$Inner} for {@code a.Outer.Inner}. Returns null if there is no such class.
+   * Returns {@code a.Outer$Inner} for {@code a.Outer.Inner}, or null if the server has no such
+   * nested class.
    */
   public @Nullable String nested(String missing) {
     for (var at = missing.lastIndexOf('.'); at > 0; at = missing.lastIndexOf('.', at - 1)) {
@@ -165,7 +160,6 @@ public final class ClassFiles {
     return above.computeIfAbsent(name, this::lookUpwards);
   }
 
-  /** Returns the methods of a class and of its supertypes. */
   public Stream<ClassShape.Method> methods(String name) {
     return withSupers(name).stream().flatMap(shape -> shape.methods().stream());
   }
@@ -193,7 +187,10 @@ public final class ClassFiles {
         || namesAbove.computeIfAbsent(name, this::namesAbove).contains(wanted);
   }
 
-  /** Returns whether a value of this declared type may be a {@code CompletableFuture}. */
+  /**
+   * Returns whether a declared type is {@code Future}, {@code CompletionStage}, or {@code
+   * CompletableFuture} or a subclass of it.
+   */
   public boolean mayBeCompletableFuture(String type) {
     return type.equals("java.util.concurrent.Future")
         || type.equals("java.util.concurrent.CompletionStage")

@@ -22,8 +22,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /**
- * The class files, properties files and manifests of one version of a server. They are read from
- * folders, from jars, and from nested jars as Spring Boot packs them.
+ * The class files, properties files and manifests of one version of a server, read from folders,
+ * jars and nested jars.
  *
  * @param classes the bytes of each class file, by class name
  * @param jars the jar that each class came from, by class name
@@ -36,8 +36,8 @@ public record ClassPath(
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
   /**
-   * Reads all files from jars, from folders of classes, and from folders that have jars at any
-   * depth.
+   * Reads the class files, properties files and manifests from these jars and folders, including
+   * jars at any depth in a folder.
    */
   static ClassPath of(List<Path> places) throws IOException {
     var path = new ClassPath(new HashMap<>(), new HashMap<>(), new HashMap<>());
@@ -83,9 +83,6 @@ public record ClassPath(
     return jars.getOrDefault(className, Jar.NOT_BUILT_YET);
   }
 
-  /**
-   * Returns the entries of a properties file on the class path, or empty if there is no such file.
-   */
   public Optional<Properties> properties(String path) {
     return Optional.ofNullable(properties.get(path)).map(ClassPath::entriesOf);
   }
@@ -95,7 +92,7 @@ public record ClassPath(
     try {
       entries.load(new ByteArrayInputStream(content));
     } catch (IOException | IllegalArgumentException malformed) {
-      // Keep the entries before the error, because the running server would get only those too.
+      // Keep the properties that were read before the malformed line.
     }
     return entries;
   }
@@ -128,8 +125,8 @@ public record ClassPath(
   }
 
   /**
-   * Adds the entries of a jar. It uses {@code ZipFile}, which reads from the end as the JVM does,
-   * because an executable jar can begin with a shell script. A file that is not a jar is skipped.
+   * Adds the entries of a jar, and skips a file that is not one. {@code ZipFile} reads from the end
+   * as the JVM does, which matters because an executable jar can begin with a shell script.
    */
   private void addArchive(Path file) throws IOException {
     var jar = new Jar(file.getFileName().toString());
@@ -140,7 +137,7 @@ public record ClassPath(
         }
       }
     } catch (ZipException noJar) {
-      // If the profile needs a class from this file, that class is reported as missing.
+      // Skip a file that is not a valid jar. Any class needed from it is reported as missing.
     }
   }
 
@@ -163,8 +160,8 @@ public record ClassPath(
   }
 
   /**
-   * Adds a class or a properties file, unless one of that name was added before, as in a running
-   * server. Classes below {@code META-INF/}, which are for newer JDKs, are skipped.
+   * Adds a class or a properties file. As in a running server, the first one of a name wins.
+   * Classes below {@code META-INF/}, which are for newer JDKs, are skipped.
    */
   private void add(String file, byte[] content, Jar jar) {
     var path = file.replaceFirst("^(BOOT-INF|WEB-INF)/classes/", "");

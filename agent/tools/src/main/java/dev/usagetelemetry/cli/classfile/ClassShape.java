@@ -17,14 +17,12 @@ import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The supertypes and members of a class, including the private members, as read from its class
- * file.
+ * The supertypes and all members of a class, as read from its class file. Class names have dots.
  *
- * @param name the class's name, with dots
  * @param formals the names of its type parameters
- * @param supers the names of its superclass and its interfaces
- * @param fields the generic signature or the descriptor of each field, by name
- * @param constants the constants of an enum in their order, and empty for any other class
+ * @param supers its superclass and direct interfaces
+ * @param fields the generic signature or else the descriptor of each field, by name
+ * @param constants an enum's constants in their order
  */
 public record ClassShape(
     String name,
@@ -39,7 +37,7 @@ public record ClassShape(
   /**
    * A method as its class file declares it.
    *
-   * @param signature the generic signature if there is one, and otherwise the descriptor
+   * @param signature the generic signature, or else the descriptor
    * @param hasBody false for abstract and native methods, which cannot be hooked
    */
   public record Method(

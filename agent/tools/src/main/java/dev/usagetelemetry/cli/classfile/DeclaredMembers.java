@@ -13,8 +13,7 @@ import java.util.Set;
 
 /**
  * Finds the types of the fields, methods and elements that a profile can read from a value of a
- * given type. It searches the type and its supertypes first, and then its subtypes, because the
- * actual object may be of a subclass.
+ * given type. Subtypes are searched last, because the actual object may be of a subclass.
  */
 public final class DeclaredMembers {
 
@@ -30,8 +29,8 @@ public final class DeclaredMembers {
       Set.of("java.lang.Iterable", MAP, "scala.collection.Iterable");
 
   /**
-   * Containers that reading uses up. A profile may read them from a method's result, but not from a
-   * field, where the server still needs them.
+   * The container types that reading uses up. A profile may read them from a method's result, but
+   * not from a field, where the server still needs them.
    */
   private static final Set<String> READ_ONCE =
       Set.of("java.util.Iterator", "java.util.Enumeration", "java.util.stream.BaseStream");
@@ -43,8 +42,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns the type that the agent gets by unwrapping a wrapper: the type argument of an {@code
-   * Optional}, or a number for an {@code AtomicInteger}. Returns any other type unchanged.
+   * Returns the type inside a wrapper such as {@code Optional} or {@code AtomicInteger}, which the
+   * agent unwraps. Any other type is returned unchanged.
    */
   public JavaType unwrapped(JavaType type) {
     if (SCALA_OPTIONS.contains(type.name())) {
@@ -62,7 +61,6 @@ public final class DeclaredMembers {
     return type;
   }
 
-  /** Returns whether reading a value of this type uses it up, as with an iterator or a stream. */
   public boolean isReadOnce(JavaType type) {
     return READ_ONCE.stream().anyMatch(once -> classes.isA(type.name(), once));
   }
@@ -84,8 +82,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns the type of {@code map['key']}, or empty if the type cannot be a map. If the type
-   * stands for several maps, as after {@code [*]}, the result stands for several values.
+   * Returns the type of {@code map['key']} for a map of this type, or empty if the type cannot be a
+   * map. For several maps, as after the step {@code [*]}, the result stands for several values too.
    */
   public Optional<JavaType> keyed(JavaType type) {
     if (type.isMany()) {
@@ -100,16 +98,14 @@ public final class DeclaredMembers {
     return classes.subtypesOf(type.name()).stream().anyMatch(below -> classes.isA(below, MAP));
   }
 
-  /**
-   * Returns the possible types of an instance field, or an empty set if the type has no such field.
-   */
   public Set<JavaType> field(JavaType of, String name) {
     return field(of, name, false);
   }
 
   /**
-   * Returns the possible types of a static or an instance field, or an empty set if the type has no
-   * such field.
+   * Returns the possible types of a static or an instance field, as {@code isStatic} selects, with
+   * wrappers such as {@code Optional} unwrapped. The set is empty if a value of the type cannot
+   * have that field.
    */
   public Set<JavaType> field(JavaType of, String name, boolean isStatic) {
     return of.isMany()
@@ -118,9 +114,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns whether the agent would refuse to call this method, going by its declaration. It
-   * refuses a JDK method that is not on its list of pure readers. It refuses another method whose
-   * name suggests an action, unless it has no arguments and a field has the same name.
+   * Returns whether the agent would refuse to call this method, without looking at its body. A JDK
+   * method must be on the list of known readers, and any other method is judged by its name.
    */
   public boolean mayHaveSideEffects(JavaType of, String name, int arguments) {
     if (of.isMany()) {
@@ -146,8 +141,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns whether this result type shows that a method has opened or started something, such as a
-   * socket or a process.
+   * Returns whether a method with this result type probably acts instead of reading: it returns
+   * {@code Void}, or something opened, such as a socket or a process.
    */
   public boolean isOpened(JavaType result) {
     return classes.withSupers(result.name()).stream()
@@ -155,8 +150,8 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns the result types of all static or instance methods with this name that accept these
-   * arguments.
+   * Returns the possible result types of a method call on this type, with wrappers such as {@code
+   * Optional} unwrapped. The set is empty if the call cannot resolve.
    */
   public Set<JavaType> call(JavaType of, String name, List<Argument> arguments, boolean isStatic) {
     return of.isMany()
@@ -178,7 +173,6 @@ public final class DeclaredMembers {
     return name.equals("source") || classes.hasField(name);
   }
 
-  /** Returns all methods with this name, written with their parameter types, for use in a hint. */
   public List<String> overloads(JavaType of, String name) {
     return classes
         .methods(of.each().name())
@@ -218,8 +212,9 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns whether this is a JDK interface other than a container, such as {@code Executor}. Any
-   * class may implement it, so its members cannot be known.
+   * Returns whether this is a {@code java.*} interface other than a container, such as {@code
+   * Executor}. Any class may implement it, so a value may have members that the class files do not
+   * show.
    */
   private boolean isOpen(JavaType type) {
     return type.name().startsWith("java.")
@@ -228,8 +223,9 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Returns the type of a field that this class declares. Like the agent, it ignores the fields of
-   * JDK classes, such as the hash of a string, except for {@code EventObject.source}.
+   * Returns the type of a field that this class declares, unwrapped if it is an {@code Optional} or
+   * the like, or else an empty set. Like the agent, it ignores JDK fields except for {@code
+   * EventObject.source}.
    */
   private Set<JavaType> fieldOf(ClassShape shape, JavaType of, String name, boolean isStatic) {
     if (shape.name().equals("java.util.EventObject") && name.equals("source") && !isStatic) {
@@ -271,8 +267,9 @@ public final class DeclaredMembers {
   }
 
   /**
-   * Maps a class's type parameters to the type arguments of {@code of}. The map is empty for a
-   * supertype, because type arguments are not followed into supertypes.
+   * Maps the type parameters of the class {@code shape} to the type arguments of {@code of}. The
+   * map is empty if {@code of} is a raw type or another class, since type arguments are not
+   * followed through inheritance.
    */
   private static Map<String, JavaType> variables(ClassShape shape, JavaType of) {
     var variables = new HashMap<String, JavaType>();

@@ -8,13 +8,13 @@ import java.util.jar.Attributes;
 import java.util.stream.Stream;
 
 /**
- * The manifest and the Maven coordinates of one jar on the class path. There is one instance for
- * each jar, so instances can be compared by identity.
+ * The manifest and the Maven coordinates of one jar on the class path. Classes from the same jar
+ * share one instance.
  */
 public final class Jar {
 
   /**
-   * Stands in for the jar of a class that is still in a folder. Its future manifest may have any
+   * The placeholder jar for classes that come from a folder, whose future manifest may have any
    * entry.
    */
   static final Jar NOT_BUILT_YET = new Jar("");
@@ -50,7 +50,6 @@ public final class Jar {
     return name;
   }
 
-  /** Returns whether this is a real jar, and not the placeholder for a folder of classes. */
   public boolean isBuilt() {
     return !name.isEmpty();
   }
@@ -60,22 +59,21 @@ public final class Jar {
     return List.copyOf(artifacts);
   }
 
-  /** Returns a main attribute of the jar's manifest. */
   public Optional<String> entry(String key) {
     return Optional.ofNullable(manifest.getValue(key));
   }
 
   /**
-   * Returns whether the manifest has this attribute. It is always true for a folder of classes,
-   * whose jar has not been built yet.
+   * Returns whether the manifest has this attribute; always true for a folder of classes, which has
+   * no jar yet.
    */
   public boolean mayHave(String key) {
     return !isBuilt() || entry(key).isPresent();
   }
 
   /**
-   * Returns the product name from the manifest, or empty if the manifest has no name that people
-   * would use.
+   * Returns the product name from the manifest's title attributes, or empty if none looks like a
+   * short, capitalized name.
    */
   public Optional<String> title() {
     // The pattern rejects an artifact id and an unresolved ${variable}, which Maven builds often

@@ -3,11 +3,11 @@ package dev.usagetelemetry.cli.classfile;
 import java.util.List;
 
 /**
- * A Java type as a class file declares it, or one of a few pseudo-types.
+ * A Java type as a class file declares it, or a pseudo-type.
  *
- * @param name a class's binary name or a primitive. It is {@code []} for an array, {@code [*]} for
- *     several values at once, and {@code ?} for an unknown type.
- * @param arguments the type arguments, or the element type of an array or of several values
+ * @param name a binary class name, a primitive, {@code []} for an array, {@code [*]} for several
+ * values at once, or {@code ?} for an unknown type
+ * @param arguments the type arguments, or the element type of {@code []} or {@code [*]}
  */
 public record JavaType(String name, List<JavaType> arguments) {
 
@@ -17,8 +17,8 @@ public record JavaType(String name, List<JavaType> arguments) {
   public static final JavaType STRING = new JavaType("java.lang.String", List.of());
 
   /**
-   * A pseudo-type for a number that was computed from a text, such as a string's length. Such a
-   * number must not be sent.
+   * A pseudo-type for a value that was derived from a text of the server or from an environment
+   * variable. It must not be sent, because it could reveal that text.
    */
   public static final JavaType MADE_OF_TEXT = new JavaType("a value made from text", List.of());
 
@@ -27,16 +27,16 @@ public record JavaType(String name, List<JavaType> arguments) {
   }
 
   /**
-   * Returns the type of several values at once, which the step {@code [*]} produces. A following
-   * step applies to each of the values.
+   * Returns the pseudo-type for several values of a type, which the step {@code [*]} (all elements)
+   * produces in an expression. It is never nested.
    */
   public static JavaType many(JavaType each) {
     return each.isMany() ? each : new JavaType("[*]", List.of(each));
   }
 
   /**
-   * Returns the type of a single value if this type stands for several values, and otherwise this
-   * type.
+   * Returns the element type if this is the pseudo-type {@code [*]} for several values, and
+   * otherwise this type.
    */
   public JavaType each() {
     return isMany() ? lastArgument() : this;
@@ -47,7 +47,7 @@ public record JavaType(String name, List<JavaType> arguments) {
   }
 
   public boolean isUnknown() {
-    // Object counts as unknown, because the actual value is always of some other class.
+    // Object counts as unknown, because it says nothing about the value's actual class.
     return name.equals("?") || name.equals("java.lang.Object");
   }
 
@@ -63,8 +63,8 @@ public record JavaType(String name, List<JavaType> arguments) {
   }
 
   /**
-   * Returns the last type argument, which is the element type of a list or the value type of a map.
-   * It is unknown for a raw type.
+   * Returns the last type argument, such as a list's element type or a map's value type, or {@link
+   * #UNKNOWN} if there is none.
    */
   public JavaType lastArgument() {
     return arguments.isEmpty() ? UNKNOWN : arguments.get(arguments.size() - 1);

@@ -23,14 +23,17 @@ final class JdkEffects {
       Pattern.compile("java/(?:io/(?:File(?:In|Out|Re|Wr).*|RandomAccessFile)|net/.*Socket)");
 
   /**
-   * Matches the classes of {@code java.util} that can hold a server's state, such as maps and
-   * lists. It excludes iterators, streams, functions and immutable values.
+   * Matches the classes that are treated as collections which may hold a server's state: everything
+   * in and below {@code java.util}, except iterators, streams, functions and a few others.
    */
   private static final Pattern COLLECTION =
       Pattern.compile(
           "java/util/(?!(?:List)?Iterator|Enumeration|Optional|Comparator|UUID|regex/|stream/|function/).*");
 
-  /** Methods that harmless getters call, to cache a value or to read under a lock. */
+  /**
+   * The JDK methods that never count as side effects, because harmless getters call them to create
+   * an object, cache a value or read under a lock.
+   */
   private static final Set<String> ALLOWED =
       Set.of("<init>", "computeIfAbsent", "lock", "tryLock", "unlock");
 
@@ -49,8 +52,8 @@ final class JdkEffects {
   }
 
   /**
-   * Returns whether a method's name suggests a side effect. The caller has already found that its
-   * class is a collection, or can affect threads, files or the network.
+   * Returns whether a JDK method's name suggests a side effect. Constructors and the methods for
+   * locking and caching do not count.
    */
   static boolean hasSideEffect(String method, String descriptor) {
     return !ALLOWED.contains(method)

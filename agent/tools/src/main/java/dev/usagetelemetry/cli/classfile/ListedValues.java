@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists all possible values of an enum or a boolean. {@code check} needs this to find comparisons
- * with any other text, which are silently false at run time.
+ * Lists the values of an enum or a boolean, so that {@code check} can find comparisons that are
+ * always false.
  */
 public final class ListedValues {
 
@@ -24,7 +24,6 @@ public final class ListedValues {
     return ValueTypes.isFlag(type) ? List.of("true", "false") : constants(type);
   }
 
-  /** Returns the constants of an enum, or an empty list for any other type. */
   public List<String> constants(JavaType type) {
     return classes.find(type.name()).map(ClassShape::constants).orElse(List.of());
   }

@@ -12,14 +12,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds out from its bytecode whether a method of the server has a side effect. That is the case if
- * the method, or a method that it calls, writes a field or starts, opens, changes or waits for
- * something. A getter that caches its value is accepted, and so is a getter that a built-in server
- * lists in its {@code getters.txt}.
+ * Searches the bytecode of a server's method, and of the methods that it calls, for a side effect
+ * such as writing a field, opening a file or waiting. Caching a value is accepted, and so are the
+ * getters in a built-in server's {@code getters.txt}.
  */
 public final class MethodEffect {
 
-  /** The number of nested calls that are followed. Side effects below that depth are not found. */
+  /**
+   * The most levels of nested calls that are searched for side effects, below the checked method
+   * itself.
+   */
   private static final int MAX_CALL_DEPTH = 3;
 
   /**
@@ -44,8 +46,8 @@ public final class MethodEffect {
   }
 
   /**
-   * Returns a side effect of the methods with this name and number of arguments, with its source
-   * line. It is empty if there is no such method, or at least one of them only reads.
+   * Describes a side effect, with its source line, of calling a method. The result is empty if the
+   * method does not exist, or if any method that the call might reach seems harmless.
    */
   public Optional<String> of(JavaType type, String method, int arguments) {
     var name = type.each().name();
@@ -63,18 +65,11 @@ public final class MethodEffect {
                         .map(descriptor -> of(below, method, descriptor))));
   }
 
-  /**
-   * Returns the first side effect that is found in one specific method or in its calls; empty if
-   * none is found.
-   */
   public Optional<String> of(String className, String method, String descriptor) {
     return find(className.replace('.', '/'), method, descriptor, Caller.NONE);
   }
 
-  /**
-   * Returns whether {@code check} would accept a call of this getter, going by both its name and
-   * its body.
-   */
+  /** Returns whether neither the name nor the bytecode of this getter suggests a side effect. */
   public boolean onlyReads(ClassShape shape, ClassShape.Method getter) {
     return !MethodNames.hasSideEffects(getter.name(), 0)
         && of(shape.name(), getter.name(), getter.descriptor()).isEmpty();
@@ -89,8 +84,9 @@ public final class MethodEffect {
   }
 
   /**
-   * Returns the first effect if all candidate methods have one, and otherwise empty. Class files do
-   * not show which implementation runs, so one harmless candidate is enough.
+   * Returns the first side effect if every candidate method has one, and otherwise empty. Class
+   * files do not show which candidate runs, so one without a side effect is enough to accept the
+   * call.
    */
   private static Optional<String> ofAll(Stream<Optional<String>> effects) {
     Optional<String> first = Optional.empty();
@@ -105,8 +101,8 @@ public final class MethodEffect {
   }
 
   private Optional<String> find(String owner, String method, String descriptor, Caller caller) {
-    // The caller is part of the key, because a search that starts at a greater depth follows fewer
-    // calls.
+    // The cache key includes the call chain, because a search that starts at a greater depth
+    // follows fewer calls.
     var key = owner + "." + method + descriptor + caller;
     var before = known.get(key);
     if (before != null || caller.depth() > MAX_CALL_DEPTH) {

@@ -22,7 +22,6 @@ public sealed interface ResolvedType {
     return other instanceof Types || this instanceof Missing ? other : this;
   }
 
-  /** Applies a function to each possible type. A missing result stays as it is. */
   default ResolvedType map(UnaryOperator<JavaType> other) {
     return this instanceof Types types
         ? new Types(types.stepped(type -> Set.of(other.apply(type))))
@@ -30,22 +29,21 @@ public sealed interface ResolvedType {
   }
 
   /**
-   * The expression resolves to one of these types. There are several if, for example, a capture
-   * hooks several methods.
+   * The possible types of an expression's value. There are several if, for example, the value is
+   * captured from several methods.
    */
   record Types(Set<JavaType> types) implements ResolvedType {
     public static Types of(JavaType type) {
       return new Types(Set.of(type));
     }
 
-    /** Returns the first type, which error messages name. */
     public JavaType first() {
       return types.iterator().next();
     }
 
     /**
-     * Applies a step, such as reading a field, to each type, and returns all resulting types. The
-     * set is empty if the step fits none.
+     * Applies a step, such as reading a field, to each possible type, and returns the union of the
+     * resulting types.
      */
     public Set<JavaType> stepped(Function<JavaType, Set<JavaType>> step) {
       var found = new LinkedHashSet<JavaType>();
@@ -75,7 +73,10 @@ public sealed interface ResolvedType {
 
     String why();
 
-    /** The result for an empty list of alternatives. */
+    /**
+     * The result if there is nothing to resolve, as for an empty list of alternatives or the
+     * elements of a missing container.
+     */
     record Nothing() implements Missing {
       @Override
       public String why() {
@@ -83,7 +84,10 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** This version has none of the methods that signal the server's start. */
+    /**
+     * This version of the server has none of the methods that the profile hooks to detect its
+     * start.
+     */
     record NoStart() implements Missing {
       @Override
       public String why() {
@@ -91,7 +95,10 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** This version has none of the methods that the capture {@code slot} hooks. */
+    /**
+     * The hooks of the capture named {@code slot} get no object in this version of the server,
+     * usually because their methods do not exist.
+     */
     record NoCapture(String slot) implements Missing {
       @Override
       public String why() {
@@ -99,7 +106,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** A capture takes {@code this} from a static method, so it never holds an object. */
+    /** A hook is meant to capture {@code this}, but its method is static, so there is no object. */
     record StaticCapture(String slot, String className, String method) implements Missing {
       @Override
       public String why() {
@@ -108,7 +115,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** The class in {@code static(...)} or {@code class(...)} does not exist. */
+    /** A class that a profile names in {@code static(...)} or {@code class(...)} does not exist. */
     record NoClass(String name) implements Missing {
       @Override
       public String why() {
@@ -117,7 +124,9 @@ public sealed interface ResolvedType {
     }
 
     /**
-     * The class after {@code is} does not exist. The suggestion of a similar class may be empty.
+     * The class in a profile's type test ({@code value is CLASS}) does not exist.
+     *
+     * @param suggestion a "did you mean" hint, or an empty string
      */
     record NoTestedClass(String name, String suggestion) implements Missing {
       @Override
@@ -126,7 +135,9 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** The properties file in {@code resource(...)} does not exist. */
+    /**
+     * The properties file that a profile reads with {@code resource(...)} is not on the class path.
+     */
     record NoFile(String path) implements Missing {
       @Override
       public String why() {
@@ -134,7 +145,7 @@ public sealed interface ResolvedType {
       }
     }
 
-    /** The properties file in {@code resource(...)} lacks this key. */
+    /** The properties file that a profile reads with {@code resource(...)} lacks this key. */
     record NoProperty(String path, String key) implements Missing {
       @Override
       public String why() {
@@ -151,8 +162,9 @@ public sealed interface ResolvedType {
     }
 
     /**
-     * A step names a field or a method that does not exist. {@code owner} is the searched type,
-     * followed by a hint at a similar member.
+     * An expression names a field or a method that does not exist.
+     *
+     * @param owner where it was searched: a type's name, possibly with a hint, or "any class"
      */
     record NoMember(String step, String owner) implements Missing {
       @Override

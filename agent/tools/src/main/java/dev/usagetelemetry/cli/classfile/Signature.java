@@ -73,9 +73,8 @@ public final class Signature extends SignatureVisitor {
   }
 
   /**
-   * Infers a generic method's type variables from its {@code Class} arguments. For {@code <T> T
-   * get(Class<T>)} and the argument {@code class(a.B)}, it maps {@code T} to {@code a.B}. Other
-   * type variables are left out.
+   * Infers a generic method's type variables from its {@code Class} arguments only. For {@code <T>
+   * T get(Class<T>)} and the argument {@code class(a.B)}, it maps {@code T} to {@code a.B}.
    */
   static Map<String, JavaType> variables(String signature, List<JavaType> arguments) {
     var variables = new HashMap<String, JavaType>();

@@ -30,7 +30,8 @@ public final class StringConstants {
   private static void search(ClassReader reader, Set<String> wanted, Set<String> found) {
     var buffer = new char[reader.getMaxStringLength()];
     for (var index = 1; index < reader.getItemCount(); index++) {
-      // The offset is 0 for the unused second slot of a long or a double.
+      // A constant pool entry has the offset 0 if it is the unused second slot of a long or a
+      // double.
       var offset = reader.getItem(index);
       if (offset > 0 && reader.readByte(offset - 1) == STRING) {
         var text = reader.readUTF8(offset, buffer);

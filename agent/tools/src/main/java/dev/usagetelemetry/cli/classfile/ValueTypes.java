@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides which Java types can become which kinds of message fields, and which can be operands.
- * Sums and {@code <} need numbers, and conditions need booleans. Any other type would make the
- * expression fail at run time, so it is reported as missing here.
+ * Decides which Java types can become which kinds of message fields, and which can be operands of a
+ * sum, a comparison or a condition without failing at run time.
  */
 public final class ValueTypes {
 
@@ -130,16 +129,16 @@ public final class ValueTypes {
   }
 
   /**
-   * Returns whether a value of this type can be counted, because it may be a container or has its
-   * own {@code size()}.
+   * Returns whether a profile can count a value of this type: it may be a container, or is a type
+   * outside the JDK that may have a {@code size()}.
    */
   public boolean hasSize(JavaType type) {
     return mayHold(type) || (!classes.isJdk(type.name()) && saysSize(type));
   }
 
   /**
-   * Returns whether a value of this type may be a container: the type is one, or is a supertype of
-   * one.
+   * Returns whether a value of this type may be an array, a collection or another container,
+   * judging by the type and its known subtypes.
    */
   private boolean mayHold(JavaType type) {
     return members.element(type).isPresent()
@@ -182,16 +181,16 @@ public final class ValueTypes {
   }
 
   /**
-   * Returns the operand's types ({@code found}) if it can be a number, and otherwise a wrong-type
-   * result. A missing operand stays missing.
+   * Returns a wrong-type result if none of the operand's types can be a number, a duration or an
+   * instant, and otherwise {@code found} unchanged.
    */
   public ResolvedType number(Expr operand, ResolvedType found) {
     return only(operand, found, this::mayBeNumber, Missing.Needed.NUMBER);
   }
 
   /**
-   * Returns the operand's types ({@code found}) if it can be a boolean, and otherwise a wrong-type
-   * result. A missing operand stays missing.
+   * Returns a wrong-type result if none of the operand's types can be a boolean, and otherwise
+   * {@code found} unchanged.
    */
   public ResolvedType condition(Expr operand, ResolvedType found) {
     return only(
@@ -216,8 +215,8 @@ public final class ValueTypes {
   }
 
   /**
-   * Returns whether {@code type} is a supertype of the named class, as {@code Comparable} is of
-   * {@code Long}.
+   * Returns whether {@code type} is the named class or a supertype of it, as {@code Comparable} is
+   * of {@code Long}.
    */
   private boolean isAbove(JavaType type, String below) {
     return classes.isA(below, type.name());

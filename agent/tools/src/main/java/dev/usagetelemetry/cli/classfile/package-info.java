@@ -1,6 +1,6 @@
 /**
  * Reads the types, members and method bodies of a server from its class files, without running any
- * of its code. The commands {@code check}, {@code init} and {@code members} share this package.
+ * of its code.
  */
 @NullMarked
 package dev.usagetelemetry.cli.classfile;

@@ -20,11 +20,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Describes every field that a product may send: the fields of its profile, and those that the
- * agent adds to every message. The templates of the generated documents read from this record.
+ * Describes, for the generated documents, every field that a product may send: those of its
+ * profile, and the agent's own.
  *
- * @param components the fields that each component, such as a connection pool, adds if it runs
- *     inside the server
+ * @param components the fields that libraries inside the server add, such as a connection pool
  */
 public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> components) {
 
@@ -41,10 +40,9 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
    * The description of one field of a message.
    *
    * @param key the field's key with its section, such as {@code cluster.nodeState}
-   * @param sample an example value
    * @param about what the field means
-   * @param why the purpose for which it is collected, or empty if the profile names none
-   * @param deprecations the deprecation of the whole field, or those of single tokens
+   * @param why the purpose of collecting it, or empty if the profile names none
+   * @param deprecations the deprecation of the whole field, or those of single values
    */
   public record Entry(
       String key,
@@ -54,7 +52,6 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       String about,
       String why,
       List<Deprecation> deprecations) {
-    /** Returns the field's type in words, such as "true or false". */
     String type() {
       return hasLongList()
           ? TypeDescriptions.withList(fieldType)
@@ -62,8 +59,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
     }
 
     /**
-     * Returns the field's description, followed by a sentence for each deprecation. Those of single
-     * values in a long list are left out, since they appear with that list.
+     * Returns the field's description, followed by a sentence for each deprecation. Deprecated
+     * values are left out if the document lists the field's values separately, below its table.
      */
     String meaning() {
       var notes = sentences(each -> each.token().isEmpty() || !hasLongList());
@@ -104,9 +101,6 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   /** A row in the documents' table of the server's methods that the agent instruments. */
   record HookedMethod(String method, String at, String purpose) {}
 
-  /**
-   * Describes the fields of a profile, and those of the libraries that this jar reports with it.
-   */
   public static Dictionary of(Profile profile) {
     return of(profile, BuiltIn.includedComponents());
   }
@@ -134,8 +128,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   }
 
   /**
-   * Returns a copy with only these fields. A jar's settings may leave out others, such as ids or
-   * sizes.
+   * Returns a copy with only the fields that have these keys, since a jar's settings may turn off
+   * fields such as ids or sizes.
    */
   Dictionary limitedTo(Set<String> fields) {
     return new Dictionary(
@@ -148,8 +142,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   }
 
   /**
-   * Returns a copy that describes the field {@code receipt} as always present, if the jar turns
-   * receipts on.
+   * Returns a copy in which, if receipts are on, the description of {@code receipt} (a message's
+   * random id) no longer says that it needs a setting.
    */
   Dictionary withReceipts(boolean areOn) {
     var all = new ArrayList<>(entries);
@@ -172,7 +166,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
         .toList();
   }
 
-  /** Returns the number of fields, without those of components. */
+  /** Returns the number of fields, without those that libraries inside the server add. */
   int size() {
     return entries.size();
   }

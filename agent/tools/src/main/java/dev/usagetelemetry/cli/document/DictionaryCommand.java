@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code dictionary}, which documents every field that a product may send and every
- * method that its profile hooks. It also writes the JSON Schema and the privacy documents.
+ * Documents every field that a product may send and every method that its profile hooks. It also
+ * writes the JSON Schema and the privacy documents.
  */
 @picocli.CommandLine.Command(
     name = "dictionary",
@@ -136,8 +136,9 @@ public final class DictionaryCommand extends Command {
   }
 
   /**
-   * Writes all documents into a folder. The schema's file is named after the profile's id, because
-   * the collector takes the product's id from that name.
+   * Writes the dictionary, the privacy documents and the JSON Schema into a folder. The schema's
+   * file is named after the profile's id, because the collector takes the product's id from that
+   * name.
    */
   private static void writeAll(Path folder, Processing processing, String changes)
       throws IOException {

@@ -117,8 +117,8 @@ record FieldChanges(FieldSet old, FieldSet now) {
   }
 
   /**
-   * Describes a changed type. For long lists of tokens, it names only the new and the removed
-   * tokens, because a reader could not compare both lists.
+   * Describes how a field's type has changed. If only a long list of allowed words differs, it
+   * names just the new and the removed words, because a reader could not compare both lists.
    */
   private static String change(SentType before, SentType now) {
     if (now.differsOnlyInTokensFrom(before)

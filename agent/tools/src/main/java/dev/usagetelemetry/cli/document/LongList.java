@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The tokens of a field that has too many of them for a table cell. The documents list such tokens
- * below the table.
+ * The allowed words of a field that has too many for a table cell, to be listed below the
+ * document's table.
  *
- * @param lines the sorted tokens, with one line for each initial letter
- * @param deprecations a remark for each deprecated token
+ * @param lines the sorted words, with one line for each initial letter
  */
 record LongList(String key, int size, List<String> lines, List<String> deprecations) {
 

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code manifest}, which describes the jar's network connections for security
- * scanners, or its opt-out for the toptout catalog.
+ * Describes the jar's network connections for security scanners, or its opt-out for the toptout
+ * catalog.
  */
 @picocli.CommandLine.Command(
     name = "manifest",

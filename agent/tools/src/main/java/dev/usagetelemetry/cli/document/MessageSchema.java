@@ -31,7 +31,10 @@ public final class MessageSchema {
 
   private MessageSchema() {}
 
-  /** Returns the schema for a profile, including the fields that components may add. */
+  /**
+   * Returns the JSON Schema of a profile's messages, including the fields that libraries inside the
+   * server may add.
+   */
   public static String of(Profile profile) {
     var components = BuiltIn.includedComponents();
     var dictionary = Dictionary.of(profile, components);
@@ -55,15 +58,16 @@ public final class MessageSchema {
     document.put("title", "Usage telemetry of " + profile.product());
     if (profile.pseudonymKey().isEmpty()
         && schema.properties.at("/cluster/properties").has("nodeId")) {
-      // Without a pseudonymKey, a node gets a new id at each start. The collector must know that to
-      // count nodes.
+      // Without a secret to derive ids from (pseudonymKey), a node gets a new id at each start. The
+      // collector must know that to count nodes.
       note(document, "ids=process");
     }
     // Name the profile's id, which requests carry, because a collector may load this schema under
     // another name.
     note(document, "profile=" + profile.id());
-    // Tell the collector whether the jar requires an opt-in, since it may then withhold values that
-    // the consent does not cover. That is not known yet for a profile outside this jar.
+    // Tell the collector whether this jar requires an opt-in, because the agent may then withhold
+    // values that the consent does not cover. For a profile outside this jar, that is not known
+    // yet.
     if (BuiltIn.ids().contains(profile.id())) {
       define(document, "consent", BuiltIn.asksFirst() ? "opt-in" : "opt-out");
     }
@@ -145,8 +149,8 @@ public final class MessageSchema {
   }
 
   /**
-   * Marks a field or some of its tokens as deprecated. An enum gets an {@code anyOf} entry for each
-   * deprecated token, and a final empty entry that accepts the other tokens.
+   * Marks a field's schema, or single values or keys in it, as deprecated. An enum gets an {@code
+   * anyOf} entry for each deprecated value, and a final empty entry that accepts the others.
    */
   private static void deprecate(ObjectNode field, List<Deprecation> deprecations) {
     for (var each : deprecations) {

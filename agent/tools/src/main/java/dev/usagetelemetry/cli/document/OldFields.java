@@ -54,10 +54,9 @@ public final class OldFields {
   }
 
   /**
-   * Returns the message keys that come from libraries whose profiles neither the old nor the new
-   * jar was branded for; empty if neither names profiles. Vendors' jars sent these keys up to
-   * 1.0.0-rc.2, so they can come and go without a change by the vendor, and must not fail {@code
-   * --fail-on}.
+   * Returns the message keys of the built-in library profiles that neither the old nor this jar was
+   * branded for; empty if neither jar names any profile. Vendors' jars sent these keys unasked up
+   * to 1.0.0-rc.2, so {@code --fail-on} ignores them.
    */
   static Set<String> unasked(File old, Profile profile) throws IOException {
     var named = new ArrayList<>(BuiltIn.named());
@@ -66,7 +65,8 @@ public final class OldFields {
     others.removeIf(component -> Brand.includes(named, component.id()));
     var keys = new HashSet<>(exact(profile, others).fields().keySet());
     keys.removeAll(exact(profile, List.of()).fields().keySet());
-    // The old profile may have had counters of its own, so a change of countedFor is the vendor's.
+    // Never exempt the field countedFor from --fail-on, because the vendor's old profile may have
+    // sent it for its own counters.
     keys.remove(Profile.COUNTED_FOR);
     return keys;
   }
@@ -79,7 +79,6 @@ public final class OldFields {
     return Brand.productsOf(Map.of(key, brand(file).getProperty(key, "")));
   }
 
-  /** Returns the settings inside a branded jar, or no settings for an unbranded jar. */
   static Properties brand(File file) throws IOException {
     var brand = new Properties();
     try (var jar = new JarFile(file, false)) {
@@ -96,10 +95,8 @@ public final class OldFields {
   }
 
   /**
-   * Returns the history of field sets for a new jar: the old jar's history, followed by the old
-   * jar's own sets. The agent needs them because an operator's opt-in may name an older set.
-   *
-   * @param own the old jar's {@link #line} for each of its products
+   * Returns the field sets of all earlier releases, one in each line: the old jar's history,
+   * followed by that jar's {@code own} sets. An operator's opt-in may name such an older set.
    */
   public static String history(File file, Collection<String> own) throws IOException {
     var lines = new StringBuilder(text(file, HISTORY));
@@ -116,14 +113,17 @@ public final class OldFields {
     }
   }
 
-  /** Returns the fields that a jar may send for a product, encoded as one line of the history. */
+  /**
+   * Returns the fields that a jar may send for a product, in the one-line form of {@code dictionary
+   * --format fields}.
+   */
   public static String line(File jar, String id) {
     return dictionary(jar, id, "fields").orElseGet(() -> ofProfilesIn(jar, id).line());
   }
 
   /**
-   * Runs a jar's {@code dictionary} command and returns its output. It is empty if the command
-   * fails, as for an unknown profile or format.
+   * Runs a jar's {@code dictionary} command and returns its output; empty if it exits with an
+   * error, as for an unknown profile or format.
    */
   static Optional<String> dictionary(File jar, String id, String format) {
     if (!jar.isFile()) {
@@ -148,8 +148,8 @@ public final class OldFields {
   }
 
   /**
-   * Derives the fields from a jar's profiles, for the earliest releases, which lack {@code
-   * dictionary --format fields}.
+   * Derives a product's fields from the profiles in a jar. This is the fallback for the earliest
+   * releases, which lack {@code dictionary --format fields}.
    */
   private static FieldSet ofProfilesIn(File jar, String id) {
     try (var file = new JarFile(jar, false)) {

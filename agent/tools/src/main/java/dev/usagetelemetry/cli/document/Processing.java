@@ -26,13 +26,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Describes the data processing for one product: what this jar collects, who receives it, and on
- * what terms. The templates of the privacy documents read from this record.
+ * Tells the templates of the privacy documents what this jar collects for one product, who receives
+ * it, and on what terms.
  *
- * @param dictionary the descriptions of the fields
  * @param settings the settings inside the jar
- * @param identity the names in the disclosure
- * @param fields the set of fields that the jar may send
+ * @param identity the names in the notice to operators
  */
 public record Processing(
     Dictionary dictionary,
@@ -55,15 +53,14 @@ public record Processing(
     return of(profile, Brand.read(), facts);
   }
 
-  /** Describes the processing for a profile with these settings of a branded jar. */
   public static Processing of(Profile read, Map<String, String> brand, VendorFacts facts)
       throws BadSetting {
     return of(read, BuiltIn.includedComponents(Brand.productsOf(brand)), brand, facts);
   }
 
   /**
-   * Describes the processing for a profile with these settings, in a jar that also sends the fields
-   * of these components.
+   * Describes what a jar with the vendor's settings {@code brand} collects for a profile, including
+   * the fields of the given libraries.
    */
   public static Processing of(
       Profile read, List<Profile> components, Map<String, String> brand, VendorFacts facts)
@@ -84,8 +81,8 @@ public record Processing(
   }
 
   /**
-   * An empty environment. Documents must describe the jar, and not the variables of the machine on
-   * which they are generated.
+   * An empty environment, because documents must describe the jar and not the machine that
+   * generates them.
    */
   public static final ProcessValues NOTHING_SET = new ProcessValues() {};
 
@@ -101,7 +98,10 @@ public record Processing(
     return identity.optInVariable(dictionary.profile().id());
   }
 
-  /** Returns whether messages have only rounded values and no ids. */
+  /**
+   * Returns whether the jar's precision is strict: messages then have rounded numbers, and no ids
+   * or sizes of memory and disk.
+   */
   boolean isStrict() {
     return settings.precision() == Precision.STRICT;
   }
@@ -151,8 +151,8 @@ public record Processing(
   }
 
   /**
-   * Returns a flag for each lifetime of ids, of which exactly one is true. Mustache templates
-   * cannot compare values, but they can test these flags.
+   * Returns a flag for each lifetime that ids in messages can have, with only the actual one true,
+   * because Mustache templates cannot compare values.
    */
   Map<String, Boolean> ids() {
     var sent = sentIds();
@@ -161,8 +161,8 @@ public record Processing(
   }
 
   /**
-   * Returns how long the ids in messages last, assuming that the profile's {@code pseudonymKey} is
-   * usable.
+   * Returns the lifetime of the ids in messages, or {@code NONE} without ids. If the profile names
+   * a secret to derive them from ({@code pseudonymKey}), that secret is assumed to be usable.
    */
   private Ids sentIds() {
     var ofProfile = dictionary.profile().pseudonymKey().isEmpty() ? Ids.PROCESS : Ids.PERIOD;
@@ -185,7 +185,9 @@ public record Processing(
     return lines;
   }
 
-  /** Returns the day on which the collection ends, or an empty string if it has no end. */
+  /**
+   * Returns the first day, in UTC, on which nothing is sent, or an empty string if there is none.
+   */
   String until() {
     return settings.until().map(Object::toString).orElse("");
   }
@@ -218,7 +220,10 @@ public record Processing(
     return fence;
   }
 
-  /** Returns the disclosure that an operator sees with the jar's default settings. */
+  /**
+   * Returns the notice about telemetry that the agent logs for operators, with the settings inside
+   * the jar.
+   */
   String disclosure() {
     var profile = dictionary.profile();
     var question = new OptIn(optInVariable(), fields::name);

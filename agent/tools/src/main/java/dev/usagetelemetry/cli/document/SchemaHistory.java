@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adds a release's version and all earlier schemas to a JSON Schema, so that a collector needs only
- * the newest file. Each earlier schema is stored as a JSON Merge Patch (RFC 7396) against the
- * release after it. These additions are constants in {@code $defs}, which validators ignore.
+ * the newest file. They are constants in {@code $defs}, which validators ignore. Each earlier
+ * schema is a JSON Merge Patch (RFC 7396) against the release after it.
  */
 public final class SchemaHistory {
   private static final String RELEASE = "release";
@@ -32,10 +32,7 @@ public final class SchemaHistory {
 
   private SchemaHistory() {}
 
-  /**
-   * Returns the name of the entry in a vendor's jar that holds a product's release and earlier
-   * schemas (see {@link #toBake}).
-   */
+  /** Returns the name of the entry in a vendor's jar that holds a product's release history. */
   public static String entry(String id) {
     return "agent" + resource(id);
   }
@@ -45,12 +42,12 @@ public final class SchemaHistory {
   }
 
   /**
-   * Returns the JSON that a branded jar needs to write its schema and documents later: its release,
-   * the last release's schema, and the fields of all earlier releases.
+   * Returns the JSON that a branded jar stores for its schema and documents: its release, the last
+   * release's schema, and the fields of earlier releases.
    *
    * @param release the version, or empty if it is not known
-   * @param since the jar of the last release
-   * @param lastFields that jar's fields, as {@link OldFields#line} returns them
+   * @param since the last release's jar, or null
+   * @param lastFields that jar's {@link OldFields#line}
    */
   public static String toBake(
       String id, String release, @Nullable File since, @Nullable String lastFields)
@@ -63,8 +60,8 @@ public final class SchemaHistory {
       OldFields.dictionary(since, id, "json-schema")
           .map(JsonMapper.shared()::readTree)
           .ifPresent(last -> baked.set(LAST, named(last, version)));
-      // Keep the field sets for each product here, because OldFields.HISTORY does not say which
-      // product a set is of.
+      // Store this product's earlier field sets here too, because OldFields.HISTORY does not say
+      // which product a set belongs to.
       var sets = baked.putArray(FIELDS).add(lastFields);
       JsonMapper.shared()
           .readTree(OldFields.text(since, entry(id)))
@@ -85,8 +82,8 @@ public final class SchemaHistory {
   }
 
   /**
-   * Returns the changes of fields since each earlier release that this jar knows, the newest
-   * release first.
+   * Compares the current fields with those of each earlier release that this jar has recorded, the
+   * newest release first.
    */
   static List<FieldChanges> changes(String id, FieldSet now) {
     var changes = new ArrayList<FieldChanges>();
@@ -96,7 +93,6 @@ public final class SchemaHistory {
     return changes;
   }
 
-  /** Returns a profile's schema, including the earlier releases that this jar knows. */
   static String ofThisJar(Profile profile) {
     var baked = baked(profile.id());
     return of(
@@ -127,10 +123,11 @@ public final class SchemaHistory {
   }
 
   /**
-   * Returns the schema of a built-in profile, including the fields of the agent's earlier releases.
+   * Returns the JSON Schema of a built-in profile, with the schemas of the agent's earlier releases
+   * embedded.
    *
-   * @param released the earlier field sets, the oldest first. A set that is a subset of today's is
-   *     skipped, because it would add nothing.
+   * @param released the fields of each earlier release, the oldest first. A subset of today's
+   * fields is skipped, because it would add nothing.
    */
   public static String ofBuiltIn(Profile profile, List<FieldSet> released) {
     var today =

@@ -32,8 +32,8 @@ final class TypeDescriptions {
   }
 
   /**
-   * Describes a type whose possible words are too many for a table cell, and that the document
-   * lists below the table.
+   * Describes a field's type, with a remark that its allowed words are listed below the document's
+   * table.
    */
   static String withList(FieldType type) {
     return words("LISTED_BELOW").formatted(of(type));

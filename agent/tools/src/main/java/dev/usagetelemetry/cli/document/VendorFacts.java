@@ -18,15 +18,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about the collected data that only the vendor knows, such as who is responsible for it
- * and when it is deleted. They come from the vendor's {@code facts.json}, and appear in the privacy
- * documents.
+ * The facts for the privacy documents that only the vendor knows, such as who is responsible for
+ * the data and when it is deleted.
  *
- * @param text the file's text, for copying into a branded jar, or empty without a file
+ * @param text the text of the vendor's {@code facts.json}, or empty without that file
  */
 public record VendorFacts(Map<String, String> values, String text) {
 
-  /** The entry of a branded jar that holds the vendor's facts. */
   public static final String ENTRY = "agent/facts.json";
 
   /**
@@ -36,8 +34,8 @@ public record VendorFacts(Map<String, String> values, String text) {
   static final Map<String, String> KEYS = keys();
 
   /**
-   * The keys that a facts file must have. Without them, users would not know whom to ask, or when
-   * their data is deleted.
+   * The keys that a facts file must have, so that users know whom to ask and when their data is
+   * deleted.
    */
   private static final List<String> REQUIRED =
       List.of("controller", "contact", "purpose", "retention");
@@ -70,7 +68,6 @@ public record VendorFacts(Map<String, String> values, String text) {
     }
   }
 
-  /** Reads the facts from the running jar, or returns {@link #NONE} if it has none. */
   public static VendorFacts ofThisJar() {
     var facts = OwnJar.text("/facts.json");
     return facts == null ? NONE : of(facts, "in the jar");
@@ -109,8 +106,8 @@ public record VendorFacts(Map<String, String> values, String text) {
   }
 
   /**
-   * Returns a value for every key. A missing fact reads "not specified", so that a document shows
-   * the gap.
+   * Returns the vendor's answer for every key of {@code facts.json}. A missing one reads "not
+   * specified", so that a document shows the gap.
    */
   Map<String, String> withGaps() {
     var all = new HashMap<String, String>();

@@ -53,8 +53,9 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Returns one entry for each annotated method, except those whose calls cannot be counted
-   * correctly. Overloads share an entry, so that a new overload changes no name in messages.
+   * Returns an entry for each annotated method, except those that cannot be hooked or whose
+   * overrides prevent an exact count. Overloads share an entry, so that a new overload changes no
+   * name in messages.
    */
   List<Listed> list() {
     var byName = new LinkedHashMap<String, List<MethodCode>>();
@@ -82,8 +83,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Returns whether a method has one of the wanted annotations. Bridges and synthetic methods do
-   * not count, although compilers copy annotations to them.
+   * Returns whether a method has one of the wanted annotations. Bridges and synthetic methods with
+   * a dollar sign in their name do not count, although compilers copy annotations to them.
    */
   private boolean isAnnotated(MethodCode method) {
     if (method.is(Opcodes.ACC_BRIDGE)
@@ -99,8 +100,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Returns whether a method is deprecated. Kotlin and Scala have their own annotations for that,
-   * but they set the same flag in the class file as Java does.
+   * Returns whether a method is deprecated. Kotlin and Scala set the same flag in the class file as
+   * Java does.
    */
   private static boolean isDeprecated(MethodCode method) {
     return method.is(Opcodes.ACC_DEPRECATED)
@@ -108,8 +109,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Returns whether the wanted annotation is among the present ones, or is a meta-annotation of
-   * one. For example, {@code GetMapping} includes {@code RequestMapping}.
+   * Returns whether the wanted annotation is present, directly or as a meta-annotation, as {@code
+   * RequestMapping} is on {@code GetMapping}.
    */
   private boolean includes(Collection<String> present, String wanted, Set<String> seen) {
     for (var name : present) {
@@ -124,8 +125,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Returns whether the profile's text names this class. As in a source file, the package and the
-   * outer classes may be left out.
+   * Returns whether a name written in a profile refers to this class. The package and the outer
+   * classes may be left out.
    */
   private static boolean isWrittenAs(String className, String written) {
     return ("." + className).replace('$', '.').endsWith("." + written.replace('$', '.'));
@@ -149,8 +150,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Adds the hooks that count a method and its overrides, except overrides that have their own
-   * entry. Returns false if the calls of this method cannot be counted correctly.
+   * Adds to {@code places} the hooks that count the calls of a method and its overrides. Returns
+   * false if the method has to be left out of the generated list.
    */
   private boolean addPlaces(MethodCode method, List<MethodCode> overloads, Set<String> places) {
     var name = method.name();
@@ -175,7 +176,8 @@ final class AnnotatedMethods {
   }
 
   /**
-   * Adds the hook for one method, if it has a body. Returns false if the method cannot be hooked.
+   * Adds a method's hook to {@code places}, if it has a body. Returns false if the hook is refused
+   * or a profile cannot name the method.
    */
   private boolean addPlace(MethodName method, Set<String> places) {
     var placement = placement(method);

@@ -19,15 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Expands the phrases {@code subtypes of ...} and {@code methods with ...} in a profile into
- * explicit lists, taken from the server's classes. The result is an ordinary profile. Other
- * mistakes in it are left for the profile reader.
+ * Expands {@code subtypes of ...} and {@code methods with ...} in a profile into explicit lists
+ * from the server's classes.
  */
 public final class ListMaker {
 
   /**
    * The most classes or methods that {@code subtypes of ...} or {@code methods with ...} may expand
-   * to. Each can appear in every message, and gets a row in the generated documentation.
+   * to. Each can appear in every message and in the generated documentation.
    */
   static final int MAX_ENTRIES = 1000;
 
@@ -37,8 +36,8 @@ public final class ListMaker {
   private final Set<String> notes = new LinkedHashSet<>();
 
   /**
-   * For each counter with {@code methods with ...}, the methods that were found, each with its
-   * token (its name in messages).
+   * The methods that each counter's {@code methods with ...} has found, with their names in
+   * messages, by the counter's name.
    */
   private final Map<String, Map<Listed, String>> methods = new HashMap<>();
 
@@ -46,24 +45,23 @@ public final class ListMaker {
   private @Nullable List<ClassFiles> versions;
 
   /**
-   * Creates the expander.
+   * Creates an expander for {@code subtypes of ...} and {@code methods with ...}.
    *
-   * @param loader reads the classes of each version of the server, and is called only if the
-   *     profile has a list. A list gets the entries of all versions. If there is no version, the
-   *     phrases stay unexpanded.
+   * @param loader lazily reads the classes of each server version. A list gets the entries of all
+   * versions; without any version, nothing is expanded.
    */
   public ListMaker(Supplier<List<ClassFiles>> loader) {
     this.loader = loader;
   }
 
-  /** Returns the notes about listed methods: why one was left out, or may be counted twice. */
+  /** Returns why methods were left out of the generated lists, or may be counted twice. */
   public List<String> notes() {
     return notes.stream().map(ShownText::printable).toList();
   }
 
   /**
-   * Returns the profile with its lists expanded. A profile without lists is returned as an equal
-   * copy.
+   * Returns the profile with each {@code subtypes of ...} and {@code methods with ...} expanded
+   * into a list, if the server's classes are given.
    */
   public Jsonc withLists(Jsonc profile) throws ProfileException {
     var captured = withEach(profile, "capture", this::capture);
@@ -161,8 +159,8 @@ public final class ListMaker {
   }
 
   /**
-   * Marks a field that counts the calls of listed methods as deprecated if all these methods are
-   * deprecated.
+   * If a field counts the calls of a generated list of methods, and all of them are deprecated,
+   * returns it marked as deprecated. The author's own {@code deprecated} entry wins.
    */
   private Jsonc count(Jsonc field) {
     var tokens = methods.get(text(field, "count"));
@@ -174,8 +172,8 @@ public final class ListMaker {
   }
 
   /**
-   * Marks each token (listed name) of a counting field as deprecated if its class or method is. The
-   * author's own {@code deprecated} entries win.
+   * Returns a field that counts by class or method, with the names of the deprecated classes or
+   * methods added to its {@code deprecated} entry. What the author wrote there wins.
    */
   private static Jsonc marked(Jsonc tally, Map<Listed, String> tokens) {
     var marks = new LinkedHashMap<String, Jsonc>();
@@ -215,8 +213,8 @@ public final class ListMaker {
   }
 
   /**
-   * Builds the JSON table from class names or hooks to tokens. A method that overrides several
-   * listed methods counts under the first one.
+   * Builds the JSON table that maps each listed class or hooked method to its name in messages. A
+   * method that overrides several listed methods counts under the first one.
    */
   private static Jsonc table(Jsonc request, Map<Listed, String> tokens) {
     var table = new LinkedHashMap<String, Jsonc>();

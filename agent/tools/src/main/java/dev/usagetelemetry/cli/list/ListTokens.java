@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Makes a token (a name in messages) for each class or method of a generated list, such as {@code
- * StartCmd}. One that would be too long or ambiguous ends in six hexadecimal digits of a hash of
- * the full name, so that it does not depend on the order of the entries.
+ * Makes the name (token) under which messages count each class or method of a generated list, such
+ * as {@code StartCmd}. A name that is too long or ambiguous gets six hexadecimal digits of a hash
+ * of the full name, which does not depend on the list's order.
  */
 final class ListTokens {
 
@@ -22,12 +22,13 @@ final class ListTokens {
   private ListTokens() {}
 
   /**
-   * Returns each entry's token (its name in messages), in the order of the entries.
+   * Returns each entry's name in messages, in the order of the entries.
    *
-   * @param reserved a token that no entry may get, such as {@code Other}
+   * @param reserved a name that no entry may get, such as {@code Other}
    */
   static Map<Listed, String> of(Collection<Listed> entries, String reserved) {
-    // Ignore case, because the collector's column names do: GetUrl and GetURL would collide.
+    // Count duplicate names without regard to case, because GetUrl and GetURL would collide as
+    // column names in the collector.
     var wanted = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
     wanted.put(reserved, 1);
     entries.forEach(entry -> wanted.merge(camelCase(entry.words()), 1, Integer::sum));

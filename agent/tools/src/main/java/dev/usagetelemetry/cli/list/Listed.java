@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 /**
  * A class or a method in a list that is generated for a profile.
  *
- * @param name the full name, which is unique
+ * @param name the unique full name
  * @param words the words from which its name in messages is made
- * @param keys what the profile lists for this entry: the class's name, or the hooks of the method
+ * @param keys the class's name, or the method's hooks
  */
 record Listed(String name, String words, List<String> keys, boolean isDeprecated) {
 

@@ -22,11 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class Overrides {
 
   /**
-   * The overrides whose calls have to be counted along with a method's.
+   * The overrides that must be hooked to count a method's calls, without those that always call
+   * {@code super}.
    *
-   * @param methods the overrides; if {@code doubt} is null, each call counts at exactly one of them
-   *     or at the method itself
-   * @param doubt why some calls would be missed or counted twice, or null
+   * @param doubt why some calls would be missed or counted twice, or null if each counts once
    */
   record Found(List<MethodCode> methods, @Nullable String doubt) {}
 

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rest of a phrase such as {@code subtypes of a.Command in com.example, org.example.Server}.
+ * What a phrase such as {@code subtypes of a.Command in com.example} searches for, and where.
  *
- * @param subject the supertype or the annotations, before {@code in}
+ * @param subject the supertype or the annotations
  * @param within the packages (with their subpackages) and classes after {@code in}, or empty to
- *     search everywhere
+ * search everywhere
  */
 record Scope(String subject, List<String> within) {
 

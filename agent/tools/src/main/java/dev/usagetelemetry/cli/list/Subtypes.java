@@ -8,8 +8,8 @@ import java.util.List;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Expands {@code subtypes of TYPE} in a profile into the concrete, named classes of that type.
- * Anonymous, local and synthetic classes are left out.
+ * Expands {@code subtypes of TYPE} in a profile into the concrete classes of that type, without
+ * anonymous, local and synthetic ones.
  */
 final class Subtypes {
 

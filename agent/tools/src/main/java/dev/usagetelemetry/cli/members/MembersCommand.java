@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The command {@code members}, which lists the fields and getters that a profile can read from a
- * class or an expression.
- */
+/** Lists the fields and getters that a profile can read from a class or an expression. */
 @picocli.CommandLine.Command(
     name = "members",
     description = "Lists what a profile can read from a class, or from an expression.")

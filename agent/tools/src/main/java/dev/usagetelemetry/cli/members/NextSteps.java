@@ -24,15 +24,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The fields and side-effect-free methods of one class, as the command {@code members} lists them
- * for a profile's author.
+ * The fields and side-effect-free methods of the class {@code from}, for the command {@code
+ * members}.
  *
- * @param from the class that declares the members
  * @param steps each member as a profile writes it, such as {@code .getPort()}, with its type
  */
 public record NextSteps(String from, Map<String, String> steps) {
 
-  /** Methods with more arguments are not listed, because they are hardly ever getters. */
+  /**
+   * The {@code members} command omits methods with more arguments than this, because they are
+   * hardly ever getters.
+   */
   private static final int MAX_ARGUMENTS = 2;
 
   /**
@@ -49,7 +51,6 @@ public record NextSteps(String from, Map<String, String> steps) {
     steps = sorted;
   }
 
-  /** Returns the members that a profile can read from the class with this full name. */
   public static List<NextSteps> fromClass(String name, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);
     if (classes.find(name).isEmpty()) {
@@ -84,8 +85,9 @@ public record NextSteps(String from, Map<String, String> steps) {
   }
 
   /**
-   * Returns the readable members of a type, grouped by the class that declares them, without the
-   * JDK's. For a container with a known element type, it returns that type's members.
+   * Returns the members that a profile can read from a type, grouped by declaring class: the type,
+   * its supertypes and its subinterfaces, except the JDK's. A container is replaced by its element
+   * type, if that is known.
    */
   private static List<NextSteps> of(JavaType type, ClassFiles classes) {
     var members = new DeclaredMembers(classes);
@@ -143,7 +145,10 @@ public record NextSteps(String from, Map<String, String> steps) {
     return isStatic ? "static(" + shape.name() + ")." : ".";
   }
 
-  /** Returns whether this is a constructor or a synthetic method, such as a lambda's body. */
+  /**
+   * Returns whether a method's name is that of a constructor or a static initializer, or has a
+   * dollar sign, as compiler-generated names do.
+   */
   private static boolean isOfTheCompiler(String method) {
     return method.startsWith("<") || method.contains("$");
   }
