@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * Fails the build if the classes that were rewritten for Java 8 still use a JDK class or member
- * that Java 8 lacks. javac cannot check that, because it has compiled them for Java 17.
+ * that Java 8 lacks, which javac misses since it compiles them for Java 17.
  */
 final class ApiCheck {
 

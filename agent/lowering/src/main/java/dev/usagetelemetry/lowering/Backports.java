@@ -68,12 +68,14 @@ final class Backports {
     return isAsWritten(type) || find(method.invisibleAnnotations, AS_WRITTEN).isPresent();
   }
 
-  /** Returns the replacement for each JDK type that Java 8 lacks, by internal name. */
+  /**
+   * Maps the internal name of each JDK type that is replaced for Java 8 to that of its replacement.
+   */
   Map<String, String> types() {
     return types;
   }
 
-  /** Returns the backport of a called method, or the call unchanged if it has no backport. */
+  /** Returns a call of the method's Java 8 replacement, or the call unchanged if there is none. */
   Handle redirect(Handle call) {
     var isStatic = call.getTag() == Opcodes.H_INVOKESTATIC;
     if (!isStatic && !Calls.isVirtual(call)) {
@@ -100,9 +102,9 @@ final class Backports {
   }
 
   /**
-   * Generates an overload with a fixed number of arguments that calls the backport's varargs
-   * method. {@code List.of}, for example, has a dozen overloads, and its backport has only one.
-   * Returns whether there is such a varargs method.
+   * Adds an overload with this descriptor's {@code Object} parameters that calls the backport's
+   * varargs method, and returns whether that was possible. {@code List.of}, for example, has a
+   * dozen overloads, and its backport has only one.
    */
   private static boolean addFixedArity(ClassNode backport, String name, String descriptor) {
     var withArray = "([Ljava/lang/Object;)" + Type.getReturnType(descriptor).getDescriptor();
@@ -118,9 +120,8 @@ final class Backports {
   }
 
   /**
-   * Generates an overload of a {@code VarHandle} backport that casts its result. A call through a
-   * handle has the return type that its caller expects, whereas the backport returns {@code
-   * Object}. Returns whether there is such a backport.
+   * Adds an overload of a {@code VarHandle} backport that casts the result from {@code Object} to
+   * the reference type that the caller expects, and returns whether that was possible.
    */
   private static boolean addWithCast(ClassNode backport, String name, String descriptor) {
     var result = Type.getReturnType(descriptor);

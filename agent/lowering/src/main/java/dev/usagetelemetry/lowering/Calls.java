@@ -14,8 +14,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Helpers for rewriting calls in bytecode. Both a call instruction and a method reference are
- * represented by ASM's {@code Handle}, so that the same code rewrites both.
+ * Helpers for rewriting calls in bytecode. ASM's {@code Handle} represents both a call instruction
+ * and a method reference, so that the same code rewrites both.
  */
 final class Calls {
 
@@ -95,8 +95,8 @@ final class Calls {
         lambda.bsmArgs[i] = to;
         var captured = Type.getArgumentTypes(lambda.desc);
         if (isVirtual(from) && to.getTag() == Opcodes.H_INVOKESTATIC && captured.length > 0) {
-          // The receiver is now a captured argument, whose type must match the parameter exactly
-          // and not be a subclass.
+          // A bound method reference now captures its receiver as a static method's argument, whose
+          // type must match the parameter exactly.
           captured[0] = Type.getArgumentTypes(to.getDesc())[0];
           lambda.desc = Type.getMethodDescriptor(Type.getReturnType(lambda.desc), captured);
         }

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Sets the version of class files that were compiled for Java 8 to Java 7, for which a JDK after 19
- * cannot compile. A JVM aborts if it cannot load an agent's first class. So that class must load on
- * Java 7, where it only prints that the JVM is too old.
+ * Relabels Java 8 class files as Java 7, for which a JDK after 19 cannot compile. A JVM aborts if
+ * it cannot load an agent's first class, so that class must load on Java 7, where it only prints
+ * that the JVM is too old.
  */
 public final class Java7 {
 
@@ -17,7 +17,7 @@ public final class Java7 {
 
   private Java7() {}
 
-  /** Changes the version of these class files in place. They must not use lambdas. */
+  /** Sets the version of these class files to Java 7, in place. They must not use lambdas. */
   public static void main(String[] classFiles) throws IOException {
     for (var name : classFiles) {
       var bytes = Files.readAllBytes(Path.of(name));

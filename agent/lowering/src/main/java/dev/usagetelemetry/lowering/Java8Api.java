@@ -17,9 +17,8 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Knows which classes and members exist on Java 8: the JDK's API as {@code javac --release 8} sees
- * it, and our own rewritten classes. It reads the API from the JDK's {@code ct.sym}, so the build
- * needs no JDK 8.
+ * Knows which classes and members exist on Java 8: our own, and the JDK's API from {@code ct.sym},
+ * as {@code javac --release 8} sees it. The build thus needs no JDK 8.
  */
 final class Java8Api {
 
@@ -55,8 +54,8 @@ final class Java8Api {
   }
 
   /**
-   * Returns whether a method or a field is missing from a class and all its supertypes on Java 8.
-   * It is false if one of them belongs to a library, which we cannot inspect.
+   * Returns whether a method or field is missing on Java 8 from a class and its supertypes. False
+   * if one of these types is a library's, which cannot be inspected.
    */
   boolean lacks(String owner, String name, String descriptor) {
     for (var each : name.equals("<init>") ? Set.of(owner) : withSupertypes(owner)) {

@@ -18,9 +18,9 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * The build step that rewrites the agent's class files from Java 17 to Java 8, which we call
- * lowering. It replaces records, nestmate access and string concatenation, and redirects calls of
- * newer JDK methods to our backports. It fails if anything remains that Java 8 lacks.
+ * The build step that rewrites ("lowers") the agent's class files from Java 17 to Java 8. It
+ * replaces records, nestmate access, string concatenation and calls of newer JDK methods, and fails
+ * if anything remains that Java 8 lacks.
  */
 public final class Lowering {
 

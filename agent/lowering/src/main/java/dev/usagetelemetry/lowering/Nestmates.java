@@ -32,8 +32,8 @@ final class Nestmates {
   }
 
   /**
-   * Returns a call that does the same and that Java 8 allows from {@code caller}. A private method
-   * of another class is called through an accessor, and such a constructor is made package-private.
+   * Returns an equivalent call that Java 8 allows from {@code caller}. Another class's private
+   * method is called through an accessor, and its private constructor is made package-private.
    */
   Handle reachable(ClassNode caller, Handle call) {
     var owner = classes.get(call.getOwner());

@@ -11,9 +11,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Rewrites a record into an ordinary class for Java 8. The class gets a method that returns its
- * components, from which its new superclass {@code RecordBase} computes {@code equals}, {@code
- * hashCode} and {@code toString}.
+ * Rewrites a record into an ordinary class for Java 8, whose superclass {@code RecordBase} computes
+ * {@code equals}, {@code hashCode} and {@code toString} from a generated method that returns the
+ * components.
  */
 final class Records {
 

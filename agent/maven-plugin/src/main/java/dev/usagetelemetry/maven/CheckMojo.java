@@ -44,9 +44,9 @@ public final class CheckMojo extends TelemetryMojo {
   }
 
   /**
-   * Returns the class path of an older version, plus this build's {@code provided} dependencies. A
-   * published POM may not list those, and Gradle's never does. They are not added if the server
-   * itself is provided, because its new classes would then hide what the old version lacks.
+   * Returns an older version's class path, plus this build's {@code provided} dependencies, which a
+   * published POM may not list (Gradle's never does). They are not added if the server itself is
+   * provided, since its new classes would hide what the old version lacks.
    */
   private List<String> classPath(List<Artifact> older) {
     var places = new ArrayList<>(older.stream().map(each -> each.getFile().getPath()).toList());

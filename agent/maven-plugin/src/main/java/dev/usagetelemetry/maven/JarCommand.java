@@ -13,8 +13,8 @@ import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one command of the agent's jar, such as {@code check}, in a separate JVM. The plug-in's
- * goals thus behave exactly like the command line.
+ * Runs a command of the agent's jar, such as {@code check}, in a separate JVM, so that the
+ * plug-in's goals behave like the command line.
  */
 final class JarCommand {
 
@@ -35,11 +35,10 @@ final class JarCommand {
   }
 
   /**
-   * Runs the command, and logs its output. The arguments are passed in a file, because a class path
-   * can be too long for a command line, and the locale may garble a company's name.
+   * Runs the command, and logs its output. The arguments go into a file in {@code folder}, because
+   * a class path can be too long for a command line, and the locale may garble a company's name.
    *
-   * @param folder the folder for that file
-   * @throws MojoFailureException if the command has a finding, or has refused its arguments
+   * @throws MojoFailureException with the output, if the exit status is not 0
    */
   void run(Path folder, Log log) throws IOException, InterruptedException, MojoFailureException {
     var file = Files.createDirectories(folder).resolve("usage-telemetry-" + name + ".args");

@@ -44,9 +44,9 @@ final class Repositories {
   }
 
   /**
-   * Returns a module's own jar, followed by everything that it was compiled against or needs at run
-   * time. Maven does not resolve the {@code provided} and {@code optional} dependencies of a
-   * dependency, so this method resolves them separately.
+   * Returns a module's jar, followed by its compile and runtime dependencies. Its {@code provided}
+   * and {@code optional} dependencies are added where available, since Maven does not resolve them
+   * transitively.
    */
   List<Artifact> classPath(String coordinates) throws MojoExecutionException {
     var module = new Dependency(artifact(coordinates), "runtime");

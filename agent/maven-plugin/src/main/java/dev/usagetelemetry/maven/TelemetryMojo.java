@@ -71,8 +71,8 @@ public abstract class TelemetryMojo extends AbstractMojo {
   }
 
   /**
-   * Resolves the agent's jar of the plug-in's own version. It is not taken from the plug-in's class
-   * path, because a plug-in that was installed with {@code install-file} has no dependencies.
+   * Resolves the agent's jar of the plug-in's own version. The plug-in's class path may lack it,
+   * since a plug-in that was installed with {@code install-file} has no dependencies.
    */
   final File agent() throws MojoExecutionException {
     return new Repositories(system, session, project.getRemotePluginRepositories())

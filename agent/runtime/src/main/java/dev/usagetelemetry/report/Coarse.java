@@ -13,16 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes values less exact, so that many servers send the same values (contributing/decisions/0011).
- *
  * <ul>
- *   <li>Numbers are rounded down to 0, 1, 2, 5, 10, 20 and so on, or to -1, -2, -5, -10.
- *   <li>Processors, memory and disk are rounded down to a power of four, and capped at 16
- *       processors, 16 GiB of memory and 64 GiB of disk.
- *   <li>Uptime is rounded down to the hour, and the time that counts cover to the nearest hour.
- *   <li>A version keeps its first three numbers; a commit id is left out. If the version is no
- *       release, it gets {@code +build}: a fix in 3.8.0 may be missing in 3.8.0-RC1. The build tag
- *       and tallies of versions get no suffix, since they are not matched against advisories.
- *   <li>Flags, tokens and pseudonyms stay.
+ * <li>Numbers are rounded down to 0, 1, 2, 5, 10, 20 and so on, or to -1, -2, -5, -10.
+ * <li>Processors, memory and disk are rounded down to a power of four, and capped at 16 processors,
+ * 16 GiB and 64 GiB.
+ * <li>Uptime is rounded down to the hour, and the counting period to the nearest hour.
+ * <li>A version keeps its first three numbers. If it is no release, it gets {@code +build}: a fix
+ * in 3.8.0 may be missing in 3.8.0-RC1. The build tag and tallies of versions get no suffix, since
+ * they are not matched against advisories.
  * </ul>
  */
 final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart>> {
@@ -52,8 +50,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
   }
 
   /**
-   * Returns a field's value as it is sent with reduced precision: numbers rounded, versions
-   * shortened. Returns null if it is left out, as a commit id is.
+   * Returns a field's value with numbers rounded and versions shortened, or null to leave the field
+   * out, as when the server's version is only a commit id.
    */
   static @Nullable MessagePart of(String key, MessagePart part) {
     return part.accept(new Coarse(key)).orElse(null);
@@ -110,7 +108,7 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
 
   @Override
   public Optional<? extends MessagePart> section(MessagePart.Section part) {
-    // Nothing to round here, since Message.with passes the values of a section one by one.
+    // A section needs no rounding, since Message.with passes its values to this class one by one.
     return Optional.of(part);
   }
 
@@ -166,7 +164,10 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     return power * (digit >= 5 ? 5 : digit >= 2 ? 2 : 1);
   }
 
-  /** Rounds down to one of -1, -2, -5, -10, ..., so the result is a lower bound too. */
+  /**
+   * Rounds a negative number toward negative infinity, to one of -1, -2, -5, -10 and so on: -3
+   * gives -5.
+   */
   static long roundDownNegative(long negative) {
     var size = negative == Long.MIN_VALUE ? Long.MAX_VALUE : -negative;
     var below = roundDown(size);
@@ -175,8 +176,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
   }
 
   /**
-   * Shortens a version to its first numbers, and appends {@code +build} unless the exact version is
-   * a release, so that a preview does not pass for the release. Empty for a commit id.
+   * Shortens a version to at most three numbers, and appends {@code +build} unless it is a release,
+   * so that a preview does not pass for the release. Empty for a commit id.
    */
   private static Optional<Value.Version> releaseOrBuild(Value.Version exact) {
     var isRelease =
@@ -187,8 +188,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
   }
 
   /**
-   * Returns the first numbers of a version, such as {@code 4.4.0} for {@code 4.4.0-91-g2091bb932};
-   * empty for a commit id.
+   * Returns at most the first three numbers of a version, such as {@code 4.4.0} for {@code
+   * 4.4.0-91-g2091bb932}; empty for a commit id.
    */
   private static Optional<Value.Version> shortened(String text) {
     var dotted = DOTTED.matcher(text);

@@ -14,12 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A field that the agent reads itself, without an expression in a profile: for every message, or if
- * a profile asks for it. The manual describes each field.
+ * A message field that the agent reads itself, without an expression in a profile.
  *
  * @param key the key with its section, such as {@code environment.coreCount}
- * @param upTo the least exact precision that still has the field. A field that makes too many
- *     servers stand out is left out of coarser messages ({@code FleetPrivacyTest})
+ * @param upTo the least exact precision at which the field is still sent. Coarser messages omit a
+ * field that makes too many servers stand out ({@code FleetPrivacyTest})
  */
 public record CommonField(String key, FieldType type, Precision upTo) {
 
@@ -29,10 +28,7 @@ public record CommonField(String key, FieldType type, Precision upTo) {
 
   public static final String ENVIRONMENT = "environment.";
 
-  /**
-   * The key of the receipt: a new random id in each message, present only if a vendor or an
-   * operator turns it on.
-   */
+  /** The key of the optional receipt: a new random id in each message. */
   public static final String RECEIPT = "receipt";
 
   /** The keys of the common fields that were added after the first release. */
@@ -40,8 +36,8 @@ public record CommonField(String key, FieldType type, Precision upTo) {
       Set.of(ENVIRONMENT + "javaVersion", ENVIRONMENT + "operatingSystem");
 
   /**
-   * The fields that the agent itself provides for every profile, in the order in which the
-   * documents list them. Settings can leave some out.
+   * The fields that the agent itself provides for every profile, in the documents' order. Settings
+   * can leave some out.
    */
   public static final List<CommonField> ALL =
       List.of(
@@ -61,8 +57,8 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
   /**
-   * Returns the fields that the agent itself provides for one profile: those for all profiles, the
-   * machine facts that it asks for, and the counting period if there are counters.
+   * Returns the fields that the agent itself provides for a profile: {@link #ALL}, the machine
+   * facts that the profile asks for, and the counting period if there are counters.
    *
    * @param components the profiles of libraries inside the product, which may have counters too
    */
@@ -79,8 +75,8 @@ public record CommonField(String key, FieldType type, Precision upTo) {
   }
 
   /**
-   * Returns the field for an optional machine fact. Only exact messages have these fields, since
-   * any further detail would make coarse messages distinguishable.
+   * Returns the field for an optional machine fact. It is sent only at exact precision, since it
+   * would make coarse messages distinguishable.
    */
   private static CommonField of(Fact fact) {
     FieldType type =
@@ -96,7 +92,10 @@ public record CommonField(String key, FieldType type, Precision upTo) {
     return new CommonField(ENVIRONMENT + fact.key(), type, Precision.EXACT);
   }
 
-  /** Returns the keys of the common fields that messages of this precision leave out. */
+  /**
+   * Returns the keys of the agent's own fields that are too revealing for this precision, such as
+   * the Java version in a coarse message.
+   */
   static Set<String> leftOut(Precision precision) {
     return precision == Precision.EXACT
         ? Set.of()

@@ -17,18 +17,15 @@ import java.util.regex.Pattern;
 
 /**
  * Builds the section {@code "components": {"jetty": "10.0.26", "zookeeper": "3.9.4"}}: the versions
- * of the other products in a JVM, by the ids of their profiles. A missing key means that the
- * product does not run, so a product without a readable version gets the placeholder {@code 0.0.0}.
+ * of the other products in a JVM. A receiver takes a missing key for a product that does not run,
+ * so an unreadable version is sent as {@code 0.0.0}.
  */
 final class ComponentVersions {
 
   private static final String SECTION = "components";
   static final String PREFIX = SECTION + ".";
 
-  /**
-   * The suffix in the key of a product's further versions, followed by a number from 2: {@code
-   * jettyCopy2}.
-   */
+  /** Marks the key of a product's second or later version in one JVM, as in {@code jettyCopy2}. */
   private static final String COPY_SUFFIX = "Copy";
 
   private static final int MAX_VERSIONS = 4;
@@ -56,8 +53,8 @@ final class ComponentVersions {
   }
 
   /**
-   * Returns the tasks that read the versions. Each deployed copy has its own task, so that a copy
-   * that fails or hangs does not lose the others' versions.
+   * Returns a task for each deployed copy of a product that reads its version, so that one copy's
+   * failure does not lose the other versions.
    */
   Map<String, Callable<PartResult>> readings(Supplier<Pseudonyms> pseudonyms, boolean explains) {
     var all = new LinkedHashMap<String, Callable<PartResult>>();
@@ -84,10 +81,10 @@ final class ComponentVersions {
   }
 
   /**
-   * Replaces the separately read version of each embedded product in {@code parts} with one
-   * section, {@code components}.
+   * Moves the versions of the embedded products in {@code parts} into one section, {@code
+   * components}.
    *
-   * @return each version that runs, including those for which the section has no room
+   * @return each product's distinct versions, including those for which the section has no room
    */
   List<RunningVersion> gather(Map<String, MessagePart> parts) {
     var section = new TreeMap<String, Value>();
@@ -108,9 +105,9 @@ final class ComponentVersions {
   }
 
   /**
-   * Returns the distinct versions, oldest first: a collector up to 1.1.0 checks only the first,
-   * which should be the likeliest to be vulnerable. A version that cannot be ordered comes first,
-   * since it may be the oldest, and the placeholder for an unknown version comes last.
+   * Returns the distinct versions, oldest first, since a collector up to 1.1.0 checks only the
+   * first for vulnerabilities. A version that cannot be ordered comes first, since it may be the
+   * oldest. The placeholder {@code 0.0.0} comes last.
    */
   private static List<Value.Version> oldestFirst(List<Value.Version> versions) {
     Comparator<Value.Version> byPlace =
@@ -126,8 +123,8 @@ final class ComponentVersions {
   }
 
   /**
-   * Puts a product's versions into the section. If there are too many, the last key gets the
-   * placeholder for an unknown version, in place of all that remain.
+   * Puts a product's versions into the section, each under its own key. If they do not all fit, the
+   * last key gets {@code 0.0.0} (unknown) in place of the remaining versions.
    */
   private static void put(String key, List<Value.Version> versions, Map<String, Value> section) {
     var room = StringShape.KEY.fits(key + COPY_SUFFIX + MAX_VERSIONS) ? MAX_VERSIONS : 1;

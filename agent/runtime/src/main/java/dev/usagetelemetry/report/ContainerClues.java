@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Detects whether the process runs in a container, with the OSHI library and further clues. No
- * single clue finds every container: containerd leaves no marker file, a new control group hides
- * its path, a container can share the host's processes, and a cleaned environment hides Kubernetes.
+ * Detects whether the process runs in a container. No single clue finds every container: containerd
+ * leaves no marker file, a new control group hides its path, a container can share the host's
+ * processes, and a cleaned environment hides Kubernetes.
  */
 final class ContainerClues {
 
   /**
    * The environment variable that marks a container. Podman sets it for every process, LXC and
-   * nspawn only for the first.
+   * nspawn only for the container's first process.
    */
   private static final String MARKER_VARIABLE = "container";
 
   /**
-   * The container manager that systemd names under the Windows Subsystem for Linux, which the agent
-   * does not count as a container.
+   * The name that systemd gives as the container manager under the Windows Subsystem for Linux,
+   * which is not counted as a container.
    */
   private static final String WSL = "wsl";
 
@@ -36,8 +36,8 @@ final class ContainerClues {
   private final ControlGroups groups;
 
   /**
-   * Creates the detector. {@code root} is the file system's root or a test's folder, and {@code
-   * oshi} is the OSHI library's verdict.
+   * Creates the detector. Tests replace the file system's {@code root}, and {@code oshi} is whether
+   * the OSHI library detects a container.
    */
   ContainerClues(Map<String, String> environment, Path root, BooleanSupplier oshi) {
     this.environment = environment;
@@ -51,10 +51,9 @@ final class ContainerClues {
   }
 
   /**
-   * Returns whether the process runs in a container. One positive clue is enough, even if another
-   * check fails, as OSHI does without {@code /proc}.
+   * Returns whether any clue shows that the process runs in a container.
    *
-   * @throws IOException if no clue is positive and a check has failed
+   * @throws IOException if none does and a check has failed, as OSHI's does without {@code /proc}
    */
   boolean isContainer() throws IOException {
     List<Clue> clues =
@@ -87,8 +86,8 @@ final class ContainerClues {
   }
 
   /**
-   * Returns whether a file of <a href="https://systemd.io/CONTAINER_INTERFACE/">systemd's container
-   * interface</a>, which LXC, nspawn and others follow, names a container manager.
+   * Returns whether this marker file of <a href="https://systemd.io/CONTAINER_INTERFACE/">systemd's
+   * container interface</a>, which LXC, nspawn and others follow, exists and does not name WSL.
    */
   private boolean namesAManager(String path) {
     try {
@@ -105,9 +104,9 @@ final class ContainerClues {
   }
 
   /**
-   * Returns whether a separate PID namespace has a cause other than a container. WSL gives each
-   * distribution its own, and so does systemd for a service with {@code PrivatePIDs=}. If systemd
-   * itself runs in a container, its container interface files have already shown that.
+   * Returns whether WSL or systemd, and not a container, may have given this process its own PID
+   * namespace. WSL does so for each distribution, and systemd for a service with {@code
+   * PrivatePIDs=}. A container around systemd is found earlier, by its marker files.
    */
   private boolean isSeparatedByItsSystem() throws IOException {
     return isSet("WSL_DISTRO_NAME")

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads what the OSHI library does not report about the control groups of this process: the limits
- * of the groups above its own, as systemd sets them for a whole slice of services, and what their
- * names mean. Linux lists the groups in {@code /proc/self/cgroup}.
+ * Reads what the OSHI library misses about this process's Linux control groups ({@code
+ * /proc/self/cgroup}): whether their names indicate a container, and the limits of parent groups,
+ * such as a systemd slice.
  */
 final class ControlGroups {
 
@@ -23,8 +23,8 @@ final class ControlGroups {
       Pattern.compile("[0-9a-f]{64}|/kubepods|/lxc\\.|systemd-nspawn@");
 
   /**
-   * Matches a control group that is named after a container runtime but has no container id. OSHI
-   * mistakes such a group, like {@code docker-registry-ui.service}, for a container.
+   * Matches a control group such as {@code docker-registry-ui.service}, which has a container
+   * runtime's name but no container id. OSHI mistakes it for a container.
    */
   private static final Pattern CONTAINER_LOOKALIKE =
       Pattern.compile("(?:docker|/crio|/libpod|/podman)-(?![0-9a-f]{64})");
@@ -33,7 +33,6 @@ final class ControlGroups {
 
   private final Path root;
 
-  /** Reads below {@code root}, the root of the file system or a test's folder. */
   ControlGroups(Path root) {
     this.root = root;
   }
@@ -50,7 +49,7 @@ final class ControlGroups {
     try {
       return CONTAINER_LOOKALIKE.matcher(list()).find();
     } catch (IOException unreadable) {
-      return false; // OSHI cannot read the groups either, so it was not misled.
+      return false; // The OSHI library cannot read the groups either, so no name can have misled it.
     }
   }
 
@@ -59,8 +58,8 @@ final class ControlGroups {
   }
 
   /**
-   * Returns the smallest memory limit of the parent control groups in bytes, or {@link
-   * Oshi#NO_LIMIT}.
+   * Returns the smallest memory limit, in bytes, of the parent control groups and, where OSHI
+   * overlooks it, the process's own; {@link Oshi#NO_LIMIT} if none has one.
    */
   long memoryAbove() throws IOException {
     var smallest = Oshi.NO_LIMIT;
@@ -72,8 +71,8 @@ final class ControlGroups {
   }
 
   /**
-   * Returns the smallest CPU quota of the parent control groups, rounded up to whole processors, or
-   * {@link Oshi#NO_LIMIT}.
+   * Returns the smallest CPU quota, rounded up to whole processors, of the parent control groups
+   * and, where OSHI overlooks it, the process's own; {@link Oshi#NO_LIMIT} if none has one.
    */
   long processorsAbove() throws IOException {
     var smallest = Oshi.NO_LIMIT;
@@ -112,10 +111,8 @@ final class ControlGroups {
   }
 
   /**
-   * Returns the folders of the control groups above the process's own, for cgroup v1 and v2. The
-   * process's own group is included where OSHI would overlook it.
-   *
-   * @param withOwn whether to include the process's own group in any case
+   * Returns the folders of this process's parent control groups, for cgroup v1 and v2. Its own
+   * group is included if {@code withOwn} is set or OSHI would overlook it.
    */
   private List<Path> folders(String controller, boolean withOwn) throws IOException {
     var folders = new ArrayList<Path>();
@@ -127,12 +124,12 @@ final class ControlGroups {
         continue;
       }
       if (parts[1].isEmpty()) {
-        // OSHI overlooks a cgroup v2 group if the file has any other line, so read the process's
-        // own group here then.
+        // Include the process's own group if /proc/self/cgroup has several lines, since OSHI then
+        // overlooks a cgroup v2 group.
         addFolders("", parts[2], withOwn || lines.size() > 1, folders);
       } else if (List.of(parts[1].split(",", -1)).contains(controller)) {
-        // OSHI finds a hierarchy with several controllers only under all their names, so read the
-        // process's own group here then.
+        // Include the process's own group if the hierarchy has several controllers ("cpu,cpuacct"),
+        // since OSHI looks for it only under that joint name.
         addFolders(controller, parts[2], withOwn || !parts[1].equals(controller), folders);
       }
     }
@@ -140,14 +137,15 @@ final class ControlGroups {
   }
 
   /**
-   * Adds a control group's folder and its parents up to the top of the hierarchy. Inside a
-   * container, the path that the kernel names may not exist, and the limit is at the top.
+   * Adds the folders of a control group's parents up to the top of the hierarchy, and its own if
+   * {@code withOwn} is set. Inside a container, the path may not exist, and the limit is at the
+   * top.
    */
   private void addFolders(String hierarchy, String path, boolean withOwn, List<Path> to) {
     var top = root.resolve("sys/fs/cgroup").resolve(hierarchy).normalize();
     var own = top.resolve(path.substring(1)).normalize();
     if (!own.startsWith(top)) {
-      to.add(top); // In a container, the path may lead out of the visible hierarchy.
+      to.add(top); // In a container, the group's path may lie outside the mounted hierarchy.
       return;
     }
     var group = withOwn ? own : own.getParent();
@@ -171,8 +169,8 @@ final class ControlGroups {
   }
 
   /**
-   * Parses a limit, or returns {@link Oshi#NO_LIMIT}. A group without a limit has {@code max} in
-   * cgroup v2, and may have -1 in v1.
+   * Parses a positive limit. Any other text gives {@link Oshi#NO_LIMIT}, such as {@code max} in
+   * cgroup v2 or -1 in v1.
    */
   private static long positive(String text) {
     try {

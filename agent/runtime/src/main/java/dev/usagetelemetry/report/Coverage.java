@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The part of today's fields that an opt-in to an earlier {@link FieldSet} covers.
+ * The current message fields that an opt-in to an earlier {@link FieldSet} still permits.
  *
- * @param fields the covered keys, with their sections
- * @param tokens for each covered field with a list of tokens, the tokens that the earlier set
- *     listed
+ * @param fields the permitted keys, with their sections
+ * @param tokens the permitted words of each field whose words come from a fixed list
  */
 public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
 
@@ -18,8 +17,8 @@ public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
   public static final Coverage NONE = new Coverage(Set.of(), Map.of());
 
   /**
-   * Returns whether the opt-in covers a key of a message: the key itself or its whole section is
-   * listed, as {@code components} is.
+   * Returns whether the opt-in covers a message key, either by itself or through its whole section,
+   * such as {@code components}.
    */
   public boolean covers(String field) {
     var dot = field.indexOf('.');
@@ -27,8 +26,8 @@ public record Coverage(Set<String> fields, Map<String, Set<String>> tokens) {
   }
 
   /**
-   * Returns whether the opt-in covers a field and, if it lists tokens (allowed words) for that
-   * field, this token.
+   * Returns whether the opt-in covers a field and this token (a word from the field's fixed list).
+   * A covered field without such a list allows any token.
    */
   public boolean covers(String field, String token) {
     var listed = tokens.get(field);

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class DeprecatedFeatures {
 
   /**
-   * The deprecated features in use, by name. Sorted and concurrent, since the command {@code
-   * status} reads the map during a report.
+   * The deprecated features that were found in use, by name. The map is concurrent, since the
+   * command {@code status} reads it during a report.
    */
   private final Map<String, DeprecatedUse> inUse = new ConcurrentSkipListMap<>();
 

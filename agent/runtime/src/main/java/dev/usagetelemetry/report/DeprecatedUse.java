@@ -9,17 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deprecated feature that a report has found in use. All its texts come from the profile.
+ * A deprecated feature that a server was found to use. All its texts come from the profile.
  *
- * @param feature the field with its section, and the token if only that is deprecated, such as
- *     {@code connectors.Apr}
+ * @param feature the field's key, followed by a value if only that value is deprecated, as in
+ * {@code connectors.Apr}
  * @param about what the field means
  */
 public record DeprecatedUse(String feature, String about, Deprecation deprecation) {
 
   /**
-   * Finds the deprecated features that are in use, in the values that were read for these entries
-   * of a profile.
+   * Returns the features that the profile's entries mark as deprecated and that the values show to
+   * be in use.
    */
   static List<DeprecatedUse> in(
       Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
@@ -63,10 +63,7 @@ public record DeprecatedUse(String feature, String about, Deprecation deprecatio
         || (value instanceof Value.Token word && word.name().equals(token));
   }
 
-  /**
-   * Describes the feature for the log: what it is, when it will be removed, and what to use
-   * instead.
-   */
+  /** Describes the deprecated feature for the log, with the profile's advice about it. */
   public String describe() {
     var meaning = about.isEmpty() ? "" : " (" + about + ")";
     return (feature + meaning + ". " + deprecation.advice()).strip();

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * How much detail a message contains.
  *
  * @param precision how exact its numbers and versions are
- * @param ids how long its ids last
- * @param rotation any text; changing it changes all pseudonyms at once; may be empty
+ * @param ids how long its hashed ids stay the same
+ * @param rotation any text, or empty; changing it changes all hashed ids
  * @param hasReceipt whether each message has its own random id, so that somebody can ask to delete
- *     it
+ * it
  */
 public record Detail(Precision precision, Ids ids, String rotation, boolean hasReceipt) {
 
@@ -47,8 +47,8 @@ public record Detail(Precision precision, Ids ids, String rotation, boolean hasR
   }
 
   /**
-   * Returns whether a value could link one message to the next: a pseudonym, or the list of a
-   * cluster's members, which consists of pseudonyms. A receipt is new in each message.
+   * Returns whether a value could link one message to the next: a hashed id, or a list of cluster
+   * members by hashed id. The receipt cannot, since it is a new random id in each message.
    */
   private static boolean linksMessages(String key, MessagePart value) {
     return value instanceof MessagePart.Members

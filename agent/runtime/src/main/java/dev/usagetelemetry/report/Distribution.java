@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the Linux distribution from {@code os-release}; in a container, that is the image's
- * distribution. OSHI's class for this starts {@code uname} when it is initialized
- * (contributing/decisions/0018).
+ * Reads the Linux distribution from {@code os-release}; in a container, that of the image. OSHI's
+ * class is not used, since it starts {@code uname} (contributing/decisions/0018).
  */
 final class Distribution {
 
@@ -41,7 +40,6 @@ final class Distribution {
 
   private final Path root;
 
-  /** Reads below {@code root}, the root of the file system or a test's folder. */
   Distribution(Path root) {
     this.root = root;
   }
@@ -51,8 +49,8 @@ final class Distribution {
   }
 
   /**
-   * Returns the major version of the Linux distribution; 0 if the version is unknown or the
-   * distribution is not in the list.
+   * Returns the major version of the Linux distribution; 0 if the version is unknown or the agent
+   * does not know the distribution.
    */
   long release() {
     var version = RELEASE.matcher(entry("VERSION_ID"));
@@ -62,8 +60,8 @@ final class Distribution {
   }
 
   /**
-   * Reads a value from {@code os-release}. The file is a shell script: values may be quoted, and
-   * the last assignment counts.
+   * Returns a value from {@code os-release}, or an empty text. The file is a shell script: values
+   * may be quoted, and the last assignment counts.
    */
   private String entry(String key) {
     for (var place : List.of("etc/os-release", "usr/lib/os-release")) {

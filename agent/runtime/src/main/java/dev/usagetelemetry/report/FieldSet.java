@@ -19,10 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All fields that a product may send under its settings, each with its type. The set has a name
- * that changes with its fields, so that people can consent to today's fields and to no later ones.
- *
- * @param fields the type of each field, by key
+ * All fields that a product may send under its settings, each with its type. The set's name is a
+ * hash of them, so that people can consent to today's fields and to no later ones.
  */
 public record FieldSet(Map<String, SentType> fields) {
 
@@ -52,8 +50,8 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Returns what remains of these fields under the settings for precision and ids: some are left
-   * out, and the others are marked as rounded or short-lived where that applies.
+   * Returns these fields without those that the settings for precision and ids remove, and with
+   * each type marked with how the settings reduce its value.
    */
   FieldSet under(Precision precision, Ids ids) {
     var reduced = new TreeMap<String, SentType>();
@@ -98,8 +96,8 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Returns what an opt-in to another set covers of this set: the fields that reveal no more than
-   * they did there, limited to the tokens that were listed there.
+   * Returns which of these fields an opt-in to the {@code consented} set permits: those that it has
+   * too and that reveal no more now, limited to the values that it listed.
    */
   public Coverage coveredBy(FieldSet consented) {
     var covered = new TreeSet<String>();
@@ -118,9 +116,9 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Like {@link #coveredBy}, but a field that is sent as an object with tokens (listed words) as
-   * keys is not covered at all once it has gained a token. A collector that expects whole lists
-   * would take a withheld token for unused.
+   * Returns which fields an opt-in to {@code consented} permits, like {@link #coveredBy}, but
+   * excludes a whole tally or list of versions once the profile has added a name to it. A collector
+   * that expects whole lists would take a withheld name for unused.
    */
   public Coverage coveredInWholeListsBy(FieldSet consented) {
     var coverage = coveredBy(consented);
@@ -137,9 +135,9 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Returns this set without the built-in fields that later releases added, such as the Java
-   * version, if that smaller set's hash is {@code name}; otherwise empty. This finds an earlier set
-   * even in a jar that has no history of its sets.
+   * Returns this set without the fields that later releases of the agent added, such as the Java
+   * version, if the result's hash is {@code name}; otherwise empty. This finds an earlier set
+   * without a stored history.
    */
   public Optional<FieldSet> before(String name) {
     var earlier = new TreeMap<>(fields);
@@ -148,26 +146,25 @@ public record FieldSet(Map<String, SentType> fields) {
   }
 
   /**
-   * Formats this set as a line of a jar's history of field sets: the name, then each field with its
-   * type.
+   * Formats this set for the history in a vendor's jar: its name (a hash), then each field with its
+   * type, separated by tabs.
    */
   public String line() {
     return name() + TAB + FieldSetFormat.write(fields, TAB);
   }
 
-  /** Finds a set by name in a history, which has one set per line. */
+  /** Finds the set with this name (its hash) in a history, which has one set per line. */
   public static Optional<FieldSet> find(String name, String history) {
     return history
         .lines()
         .filter(line -> line.startsWith(name + TAB))
         .findFirst()
         .map(FieldSet::of)
-        // Verify the hash, since a user who can write a line of the history could give any set any
-        // name.
+        // Verify the hash, since whoever writes the history could give any set any name.
         .filter(set -> set.name().equals(name));
   }
 
-  /** Parses a set from a line of a jar's history, as {@link #line} writes it. */
+  /** Parses a set from the text that {@link #line} writes. */
   public static FieldSet of(String line) {
     return new FieldSet(FieldSetFormat.read(line.substring(line.indexOf(TAB) + 1), TAB));
   }

@@ -10,12 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The stored format of a {@link FieldSet}: {@code KEY=CODE} for each field. Vendors' jars store it,
- * and its hash is the name with which operators opt in.
+ * The stored format of a {@link FieldSet}: {@code KEY=CODE} for each field, where the code names
+ * its type. Vendors' jars store it, and operators opt in by its hash.
  *
- * <p>The codes look like English, but no code may ever change, not even its spelling: every opt-in
- * that names a set with that code would stop counting. The words for people are in the templates of
- * the command line.
+ * <p>The codes look like English, but no spelling may ever change: existing opt-ins would stop
+ * counting. The words for people are in the command line's templates.
  */
 final class FieldSetFormat {
 
@@ -34,7 +33,7 @@ final class FieldSetFormat {
         .collect(Collectors.joining(separator));
   }
 
-  /** Reads what {@link #write} of any release has written. */
+  /** Parses the fields and their types, as {@link #write} of any release has written them. */
   static Map<String, SentType> read(String text, String separator) {
     var fields = new TreeMap<String, SentType>();
     for (var field : text.split(separator, -1)) {

@@ -17,10 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what was read from a server into values that may be sent. Text from the server leaves only
- * as a version, a token (a word that the profile lists) or a pseudonym. An absent value gives
- * empty. A value of the wrong type throws {@link ReadingFailed}, whose message never contains the
- * value.
+ * Turns what was read from a server into values that may be sent; an absent value gives empty. The
+ * server's text leaves only as a version, a word that the profile lists, or a hashed id. An
+ * unusable value throws {@link ReadingFailed}, whose message never contains it.
  */
 final class Gate implements Reading.Visitor<Optional<MessagePart>> {
 
@@ -90,8 +89,7 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   @Override
   public Optional<MessagePart> members(Reading.Members reading) {
     var members = stateByPseudonym(reading.members(), reading.vocabulary());
-    // A node knows at least itself, so an empty list of members only means that nothing could be
-    // read.
+    // A node knows at least itself, so an empty list of members means that nothing could be read.
     return members.states().isEmpty() ? Optional.empty() : Optional.of(members);
   }
 
@@ -125,10 +123,9 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /**
-   * Returns the version of each plug-in or library that the profile lists, by its name in the
-   * message. A missing key means "not installed", so an unreadable version becomes {@code 0.0.0}.
-   * Of two plug-ins with one key, the first with a version counts. A library in two versions gets
-   * {@code 0.0.0}, since one could hide a vulnerability of the other.
+   * Returns the version of each installed plug-in or library that the profile lists. An unreadable
+   * version becomes {@code 0.0.0}, since a missing key means "not installed". So does a library in
+   * two versions, since one could hide a vulnerability of the other.
    */
   private static MessagePart versionByToken(Reading.Versions reading) {
     Map<String, Value.Version> versions = new TreeMap<>();
@@ -156,8 +153,8 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   }
 
   /**
-   * Maps each cluster member's pseudonym to its state. Skips a member whose state the profile
-   * cannot translate. If two members have the same id, the first counts.
+   * Maps each cluster member's hashed id to its state. Skips a member whose state the profile has
+   * no word for.
    */
   private MessagePart.Members stateByPseudonym(
       List<Reading.Member> members, Vocabulary vocabulary) {

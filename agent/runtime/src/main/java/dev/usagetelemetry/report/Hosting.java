@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects the cloud and the hypervisor from what the firmware says about the machine. It never
- * queries a cloud's metadata service. OSHI's detector would list the network interfaces and start
+ * Detects the cloud and the hypervisor from the machine's firmware, and never queries a cloud's
+ * metadata service. OSHI's detector is not used, since it lists the network interfaces and starts
  * programs.
  */
 final class Hosting {
@@ -50,8 +50,8 @@ final class Hosting {
           .with("Nitro", "Amazon EC2");
 
   /**
-   * Platforms built on KVM that put their own name into the firmware in place of QEMU's. Some can
-   * also run another hypervisor, so these are checked last.
+   * Platforms built on KVM whose name replaces QEMU's in the firmware. They are checked last, since
+   * some can also run another hypervisor.
    */
   private static final TokenTable BUILT_ON_KVM =
       new TokenTable()
@@ -74,7 +74,7 @@ final class Hosting {
 
   /**
    * Returns the cloud's name from a fixed list, or {@code None} if the firmware names no listed
-   * cloud. Empty if no firmware describes the machine, as in a micro VM or a sandbox.
+   * cloud. Empty if no firmware can be read, as in a micro VM or outside Linux.
    */
   static Optional<String> cloud() {
     var firmware = Oshi.firmware();
@@ -85,8 +85,8 @@ final class Hosting {
 
   /**
    * Returns the hypervisor's name from a fixed list, {@code Other} or {@code None}; empty if that
-   * is unknown. Only an x86 processor reports whether there is a hypervisor. On other processors,
-   * the firmware has to name it.
+   * is unknown. Only an x86 processor reports whether there is a hypervisor; elsewhere, the
+   * firmware has to name it.
    */
   static Optional<String> hypervisor() {
     var flags = Oshi.processor().get("flags");
@@ -96,8 +96,8 @@ final class Hosting {
           ? named(firmware).or(() -> Optional.of(TokenTable.OTHER))
           : Optional.of(NONE);
     }
-    // Clouds also rent out bare-metal machines with the same firmware, such as c7g.metal, so the
-    // firmware proves no hypervisor there.
+    // The answer is unknown on a cloud's bare-metal machine, such as c7g.metal, which has the same
+    // firmware as the virtual ones.
     return firmware.contains("metal") ? Optional.empty() : named(firmware);
   }
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Maps the JVM's vendor to a token from a fixed list. A company's own build, which would name the
- * company, becomes {@code Other}.
+ * Maps the JVM's vendor to a name from a fixed list. Any other vendor becomes {@code Other}, since
+ * a company's own build would name the company.
  */
 final class JavaVendor {
 

@@ -30,8 +30,8 @@ final class Limits {
   static long processors(ControlGroups groups) {
     var allowed = smallest(Oshi::allowedProcessors);
     var counted = Runtime.getRuntime().availableProcessors();
-    // Ignore the JVM's count if it may come from a control group's CPU weight, which Java 8 and
-    // others before 11.0.17 and 17.0.5 take for a limit. A weight is no limit: Kubernetes sets it
+    // Ignore the JVM's processor count (0) if it may come from a control group's CPU weight, which
+    // JDKs before 11.0.17 and 17.0.5, including Java 8, take for a limit. Kubernetes sets a weight
     // from a request, and it matters only while all processors are busy.
     var ofTheJvm = counted < allowed && groups.haveAWeight() && !isCountStated() ? 0 : counted;
     return smallest(() -> allowed, Oshi::groupProcessors, groups::processorsAbove, () -> ofTheJvm);
@@ -65,7 +65,7 @@ final class Limits {
     return smallest == Oshi.NO_LIMIT ? 0 : smallest;
   }
 
-  /** Returns whether a JVM option sets the number of processors. */
+  /** Returns whether {@code -XX:ActiveProcessorCount} sets a positive number of processors. */
   private static boolean isCountStated() {
     try {
       return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

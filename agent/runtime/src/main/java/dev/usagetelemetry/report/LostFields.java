@@ -10,19 +10,19 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Finds the fields that a message lacks because a captured object was garbage collected, and
- * remembers them, so that the log names each field once.
+ * Finds the fields that a message lacks because the server's object behind them was garbage
+ * collected, so that the log names each field once.
  */
 final class LostFields {
 
   private final Set<String> named = new HashSet<>();
 
   /**
-   * Returns the fields that are missing because the server's object behind them was garbage
+   * Returns the fields that {@code parts} lacks because the server's object behind them was garbage
    * collected, except those returned before.
    *
-   * @param parts the values that were read for the message
-   * @param needsGoneObject tests a field, given its top-level key in the message
+   * @param needsGoneObject tests whether a field, under its top-level key, depends on such an
+   * object
    */
   List<String> newIn(
       Map<String, Profile.Entry> entries,

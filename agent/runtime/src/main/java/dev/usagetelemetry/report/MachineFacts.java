@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
 import oshi.util.PlatformEnum;
 
 /**
- * Reads the {@code environment} section: the size and kind of the machine or container that the
- * server runs in. The facts come from {@link Oshi}, and from the JVM and the agent's own classes
- * where OSHI has no answer (contributing/decisions/0018). Starts no program and opens no
- * connection. Lists no file systems, since that would contact network file servers.
+ * Reads a message's {@code environment} section: the size and kind of the machine or container
+ * (contributing/decisions/0018). Starts no program and opens no connection. Lists no file systems,
+ * since that would contact network file servers.
  */
 final class MachineFacts {
 
@@ -30,20 +29,19 @@ final class MachineFacts {
   }
 
   /**
-   * Reads the facts about the machine, in the order in which they are sent, and leaves out those
-   * that are unknown.
+   * Reads the facts about the machine, and leaves out those that are unknown.
    *
-   * @param dataDirectories where the server keeps its data, whose volumes are measured; if null,
-   *     the directory in which the process was started is used
-   * @param asked the optional facts that the profile wants besides the facts of every message
+   * @param dataDirectories the directories whose volumes are measured; null for the working
+   * directory
+   * @param asked the optional facts that the profile wants in addition
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {
     return near(dataDirectories, asked, System.getenv(), Path.of("/"));
   }
 
   /**
-   * Reads all facts from the given environment and file system root, which tests replace. OSHI
-   * always reads the real system.
+   * Reads the facts about the machine with an environment and a file system root that tests can
+   * replace. OSHI always reads the real system.
    */
   static MessagePart.Section near(
       @Nullable List<String> dataDirectories,
@@ -105,8 +103,8 @@ final class MachineFacts {
   }
 
   /**
-   * Converts the time since the boot to whole days. Seconds would reveal the moment of the boot,
-   * which would link all servers of one machine.
+   * Converts the time since the boot to whole days; null if it is unknown (0). Seconds would reveal
+   * the moment of the boot, which links all servers of one machine.
    */
   private static @Nullable Value days(double seconds) {
     return seconds > 0 ? new Value.Count(Duration.ofSeconds((long) seconds).toDays()) : null;
@@ -133,10 +131,6 @@ final class MachineFacts {
         Volumes.totalSpace(paths.stream().map(path -> new File(path).getAbsoluteFile()).toList()));
   }
 
-  /**
-   * Returns the token for an operating system. Messages distinguish only Linux, Windows, macOS and
-   * others.
-   */
   static Value.Token operatingSystem(PlatformEnum platform) {
     return new Value.Token(
         switch (platform) {
@@ -148,7 +142,7 @@ final class MachineFacts {
   }
 
   /**
-   * Returns the size as a count, or null for zero, which means "unknown": no machine has zero
+   * Returns a positive size as a count, and otherwise null for "unknown": no machine has zero
    * processors, memory or disk space.
    */
   private static Value.@Nullable Count count(long size) {
@@ -156,10 +150,9 @@ final class MachineFacts {
   }
 
   /**
-   * Translates Java's name of the processor's architecture to .NET's, which the message uses.
-   *
-   * @return a member of .NET's {@code System.Runtime.InteropServices.Architecture}; null if .NET
-   *     does not run on it
+   * Translates {@code os.arch} to a name in .NET's {@code
+   * System.Runtime.InteropServices.Architecture}, which messages use; null for an unlisted
+   * architecture.
    */
   static Value.@Nullable Token architecture(String osArch) {
     var name =

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that is logged and sent. Its format follows the telemetry message of EventStoreDB.
+ * The message that is logged and sent, in the format of EventStoreDB's telemetry.
  *
- * @param parts the keys that EventStoreDB has come first and in its order, then the server's own
- *     keys in the order given. A section or a list of members without values is dropped, since it
- *     counts as absent. An empty tally stays
+ * @param parts the values by key. EventStoreDB's keys come first, in its order, and the others in
+ * the order given. An empty section or list of members is dropped as absent, but an empty tally
+ * stays
  */
 public record Message(Map<String, MessagePart> parts) {
 
@@ -32,8 +32,7 @@ public record Message(Map<String, MessagePart> parts) {
           "projections");
 
   /**
-   * Copies the parts into the order in which they are sent, and drops empty sections and member
-   * lists.
+   * Sorts the parts for sending, and drops empty sections and member lists.
    *
    * @throws IllegalArgumentException if a key is not a camel case word of at most 40 characters
    */
@@ -52,10 +51,10 @@ public record Message(Map<String, MessagePart> parts) {
 
   interface Change {
     /**
-     * Returns the replacement for a value, or null to remove it.
+     * Returns the replacement for a value, or null to remove it. A tally or a list of members is
+     * one value.
      *
-     * @param key the value's key with its section, such as {@code cluster.nodeState}; a list of
-     *     members or a tally counts as one value
+     * @param key the value's key with its section, such as {@code cluster.nodeState}
      */
     @Nullable MessagePart of(String key, MessagePart value);
   }

@@ -19,7 +19,8 @@ import tools.jackson.core.util.Separators;
 public final class MessageJson {
 
   /**
-   * The factory has no buffer pool: for one message a day, keeping buffers is not worth the memory.
+   * Creates parsers and generators without a buffer pool, which is not worth its memory for one
+   * message a day.
    */
   private static final JsonFactory JSON =
       JsonFactory.builder().recyclerPool(JsonRecyclerPools.nonRecyclingPool()).build();
@@ -143,7 +144,7 @@ public final class MessageJson {
   }
 
   /**
-   * Indents JSON as EventStoreDB's telemetry does. Jackson's default layout has a space before the
+   * Indents JSON as EventStoreDB's telemetry does, without Jackson's default space before the
    * colon.
    */
   private static final class Indented extends ObjectWriteContext.Base {

@@ -50,15 +50,13 @@ public sealed interface MessagePart
   }
 
   /**
-   * A subsystem's values by name, such as {@code cluster}.
+   * A section of a message, such as {@code cluster}.
    *
-   * @param fields in the order in which they are sent; keys look like {@code nodeState}
+   * @param fields its values in sending order, by keys such as {@code nodeState}
    */
   record Section(Map<String, Value> fields) implements MessagePart {
     /**
-     * Copies the fields.
-     *
-     * @throws IllegalArgumentException if a key is not a camel case word of at most 40 characters
+     * Copies the fields, and rejects a key that is not a camel case word of at most 40 characters.
      */
     public Section {
       fields = frozen(fields);
@@ -72,9 +70,9 @@ public sealed interface MessagePart
   }
 
   /**
-   * The known members of a cluster, each with its state: {@code gossip}.
+   * The known members of a cluster, as under the message key {@code gossip}.
    *
-   * @param states by pseudonym, in the order in which they are sent
+   * @param states each member's state by its hashed id, in sending order
    */
   record Members(Map<UUID, Value.Token> states) implements MessagePart {
     public Members {
@@ -82,8 +80,8 @@ public sealed interface MessagePart
     }
 
     /**
-     * Returns only the members with the lowest pseudonyms, so that all nodes of a large cluster
-     * report the same members.
+     * Returns at most {@code limit} members, the first in the order of their hashed ids, so that
+     * all nodes of a large cluster report the same members.
      */
     Members first(int limit) {
       var first = new LinkedHashMap<UUID, Value.Token>();
@@ -100,17 +98,11 @@ public sealed interface MessagePart
     }
   }
 
-  /**
-   * A count for each token (a word from the profile's fixed list).
-   *
-   * @param counts by token, none negative, in the order in which they are sent
-   */
+  /** A count for each token (a word from the profile's fixed list), in sending order. */
   record Tally(Map<String, Long> counts) implements MessagePart {
     /**
-     * Copies the counts.
-     *
-     * @throws IllegalArgumentException if a key does not have the shape of a {@link Value.Token},
-     *     or a count is negative
+     * Copies the counts, and rejects a negative count or a key that is not a valid {@link
+     * Value.Token}.
      */
     public Tally {
       counts = frozen(counts);
@@ -124,20 +116,12 @@ public sealed interface MessagePart
     }
   }
 
-  /**
-   * A count for each version.
-   *
-   * @param counts none negative, in the order in which they are sent
-   */
+  /** A count for each version, in sending order. */
   record VersionTally(Map<String, Long> counts) implements MessagePart {
 
     public static final int MAX_SIZE = 32;
 
-    /**
-     * Copies the counts.
-     *
-     * @throws IllegalArgumentException if a key is no version, or a count is negative
-     */
+    /** Copies the counts, and rejects a negative count or a key that is not a version. */
     public VersionTally {
       counts = frozen(counts);
       counts.keySet().forEach(StringShape.VERSION::require);
@@ -160,17 +144,9 @@ public sealed interface MessagePart
     }
   }
 
-  /**
-   * The versions of things that a profile lists, such as plug-ins.
-   *
-   * @param versions by token, in the order in which they are sent
-   */
+  /** The versions of things such as plug-ins, by their names in the profile, in sending order. */
   record Versions(Map<String, Value.Version> versions) implements MessagePart {
-    /**
-     * Copies the versions.
-     *
-     * @throws IllegalArgumentException if a key does not have the shape of a {@link Value.Token}
-     */
+    /** Copies the versions, and rejects a key that is not a valid {@link Value.Token}. */
     public Versions {
       versions = frozen(versions);
       versions.keySet().forEach(StringShape.TOKEN::require);

@@ -22,10 +22,9 @@ import oshi.util.linux.ProcPath;
 import oshi.util.linux.SysPath;
 
 /**
- * Reads facts about the machine through the OSHI library. It uses only OSHI's classes that read
- * files, since {@code SystemInfo} starts programs such as {@code uname}
- * (contributing/decisions/0018). Without native code, OSHI knows only the name of a system other
- * than Linux.
+ * Reads facts about the machine through the OSHI library. It avoids OSHI's {@code SystemInfo},
+ * which starts programs such as {@code uname} (contributing/decisions/0018). Outside Linux, only
+ * the system's name is known, since OSHI would need native code.
  */
 final class Oshi {
 
@@ -36,18 +35,19 @@ final class Oshi {
   private static final long PAGE_SIZE = 4096;
 
   /**
-   * How many lines of {@code /proc/cpuinfo} to read. That covers the first processor; the whole
-   * file grows with each processor.
+   * How many lines of {@code /proc/cpuinfo} to read: enough for the first processor, since the file
+   * grows with each one.
    */
   private static final int LINES_OF_A_PROCESSOR = 40;
 
   static {
     try {
-      // The agent's copy of OSHI has just loaded the configuration that the host application meant
-      // for its own copy, so discard it.
+      // Discard the configuration that the agent's copy of OSHI has just loaded, since the host
+      // application meant it for its own copy.
       GlobalConfig.clear();
     } catch (LinkageError unreadableSettings) {
-      // Every query of this class will fail too, and each handles that failure.
+      // OSHI is unusable. The queries of this class will fail too, and their facts count as
+      // unknown.
     }
   }
 
@@ -110,9 +110,8 @@ final class Oshi {
   }
 
   /**
-   * Returns the maker, model, firmware version and asset tag of the machine in one text; blank if
-   * they are unknown. The text is only for matching and must never be sent: a company may put its
-   * own name into the tag.
+   * Returns the machine's maker, model, firmware version and asset tag in one text; blank if they
+   * are unknown. Never send this text: a company may put its name into the tag.
    */
   static String firmware() {
     if (platform() != PlatformEnum.LINUX) {
@@ -142,10 +141,10 @@ final class Oshi {
   }
 
   /**
-   * A physical processor core of the machine.
+   * A physical processor core.
    *
-   * @param threads the logical processors that share the core. They identify it, whereas core ids
-   *     are not unique within a socket
+   * @param threads the logical processors that share the core. They identify it, since core ids are
+   * not unique within a socket
    */
   record Core(String socket, String threads) {}
 
@@ -176,7 +175,8 @@ final class Oshi {
       var answer = platform() == PlatformEnum.LINUX ? question.getAsLong() : 0;
       return answer > 0 ? answer : NO_LIMIT;
     } catch (RuntimeException | LinkageError unknown) {
-      // OSHI fails without /proc or /sys, as in a chroot. The JVM still knows its own limits.
+      // Treat the limit as unknown: OSHI fails without /proc or /sys, as in a chroot. The JVM still
+      // knows its own limits.
       return NO_LIMIT;
     }
   }

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of reading one top-level part of a message.
  *
- * @param value empty if the server has no such subsystem
- * @param leftOut why fields could not be read, by field
+ * @param value empty if the part is a single field without a value
+ * @param leftOut why reading failed, by field
  * @param absent why other fields have no value, by field
  */
 record PartResult(
     Optional<MessagePart> value, Map<String, String> leftOut, Map<String, String> absent) {
 
   /**
-   * Reads one section or top-level field of a message. If a field in a section fails, the failure
-   * is recorded and the other fields stay (contributing/decisions/0008).
+   * Reads one section or top-level field of a message. A field that fails does not lose the other
+   * fields of its section (contributing/decisions/0008).
    */
   static PartResult read(
       String key,

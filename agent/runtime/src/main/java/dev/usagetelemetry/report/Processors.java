@@ -6,8 +6,8 @@ import java.util.Optional;
 import oshi.util.PlatformEnum;
 
 /**
- * Finds the maker and the layout of the machine's processors. OSHI's class for them starts {@code
- * lscpu}, so {@link Oshi} only reads the files (contributing/decisions/0018).
+ * Finds the maker of the machine's processors, and counts their sockets and cores. OSHI's class is
+ * not used, since it starts {@code lscpu} (contributing/decisions/0018).
  */
 final class Processors {
 
@@ -35,17 +35,17 @@ final class Processors {
   private Processors() {}
 
   /**
-   * Returns the token for the processor's maker; empty if it is unknown.
+   * Returns the processor's maker from a fixed list, or {@code Other}; empty if it cannot be read.
    *
-   * @param environment the environment variables, one of which names the maker on Windows
+   * @param environment the environment variables, which name the maker on Windows
    * @param architecture the system property {@code os.arch}
    */
   static Optional<String> vendor(Map<String, String> environment, String architecture) {
     if (Oshi.platform() == PlatformEnum.WINDOWS) {
       return VENDORS.findOrOther(environment.getOrDefault("PROCESSOR_IDENTIFIER", ""));
     } else if (Oshi.platform() == PlatformEnum.MACOS) {
-      // On macOS, a JVM for x86 may run on an Intel processor or be emulated on Apple's, so the
-      // maker is unknown.
+      // On macOS, the maker is known only for aarch64, since a JVM for x86 may run on Intel or be
+      // emulated on Apple's processor.
       return architecture.equals("aarch64") ? Optional.of("Apple") : Optional.empty();
     }
     var processor = Oshi.processor();
@@ -58,10 +58,7 @@ final class Processors {
     return Oshi.cores().stream().map(Oshi.Core::socket).distinct().count();
   }
 
-  /**
-   * Returns the number of physical cores, counting the hardware threads of a core once; 0 if it is
-   * unknown.
-   */
+  /** Returns the number of physical cores; 0 if it is unknown. */
   static long physicalCores() {
     return Oshi.cores().stream().distinct().count();
   }

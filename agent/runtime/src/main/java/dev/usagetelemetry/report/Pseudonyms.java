@@ -13,26 +13,23 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Turns a server's ids into pseudonyms: the HMAC-SHA-256 of the current period and the id, with a
- * key that never leaves the process.
- *
+ * Turns a server's ids into pseudonyms: the HMAC-SHA-256 of the current period and the id, as a
+ * UUID of version 8 (RFC 9562) with up to 122 bits of the hash.
  * <ul>
- *   <li><b>The hash is keyed</b>, since ids such as "1" or a host name are guessable.
- *   <li><b>The key is the cluster's own random id</b>, so that its nodes agree on pseudonyms and
- *       two clusters share none. Without such an id, the key is random and lasts for the process.
- *   <li><b>Periods last 90 days</b>, counted from 1970 in UTC so that all nodes change at once.
- *       Nobody can follow an installation for years, or join data of different periods.
- *   <li><b>The operator's rotation text</b> is hashed too, after its length, so that changing it
- *       gives new ids at once.
- *   <li><b>The period comes first, with a fixed length</b>, so that no crafted id collides with one
- *       from another period.
- *   <li><b>The result is a UUID of version 8</b> (RFC 9562, "custom"), with up to 122 bits of the
- *       hash.
+ * <li>The hash has a secret key, since ids such as "1" or a host name are guessable.
+ * <li>The key is the cluster's own random id, so that its nodes agree on pseudonyms and two
+ * clusters share none. Without such an id, it is random and lasts for the process.
+ * <li>Periods last 90 days, so that nobody can follow an installation for years. They count from
+ * 1970 in UTC, so that all nodes change at once.
+ * <li>The operator's rotation text is hashed too, after its length, so that changing it gives new
+ * ids at once.
+ * <li>The period comes first, with a fixed length, so that no crafted id collides with one from
+ * another period.
  * </ul>
  */
 public final class Pseudonyms {
 
-  /** The id for "unknown", such as the leader during an election: all zeros. */
+  /** The all-zero id that is sent for "unknown", such as the leader's during an election. */
   public static final UUID NONE = new UUID(0, 0);
 
   private static final String ALGORITHM = "HmacSHA256";
@@ -45,12 +42,11 @@ public final class Pseudonyms {
   private final byte[] rotation;
 
   /**
-   * Creates pseudonyms with a cluster's key, which is copied.
+   * Creates a generator of pseudonyms (hashed ids) for a cluster.
    *
-   * @param key a secret that only the nodes of one cluster share
-   * @param rotation any text; changing it changes all pseudonyms at once; all nodes of a cluster
-   *     need the same text
-   * @throws IllegalArgumentException if {@link PseudonymKeys} refuses the key
+   * @param key a secret that only the cluster's nodes share; it is copied
+   * @param rotation any text, the same on all nodes; changing it changes all pseudonyms
+   * @throws IllegalArgumentException if the key is too easy to guess
    */
   public Pseudonyms(byte[] key, String rotation, Clock clock) {
     this(key, rotation, clock, false);
@@ -67,8 +63,8 @@ public final class Pseudonyms {
   }
 
   /**
-   * Creates pseudonyms with a random key that lasts for this process, for a server without a
-   * cluster id.
+   * Creates a generator of pseudonyms with a new random key, whose results match those of no other
+   * process.
    */
   public static Pseudonyms random(String rotation, Clock clock) {
     var key = new byte[RANDOM_KEY_BYTES];
@@ -76,14 +72,14 @@ public final class Pseudonyms {
     return new Pseudonyms(key, rotation, clock, true);
   }
 
-  /** Returns the pseudonym of an id in the current period; never {@link #NONE}. */
+  /** Returns the pseudonym of an id in the current 90-day period; never {@link #NONE}. */
   public UUID forId(String id) {
     var period = Math.floorDiv(clock.millis(), PERIOD_MILLIS);
     var hash = ByteBuffer.wrap(hash(period, id));
     var high = (hash.getLong() & ~0xF000L) | 0x8000L;
     var low = (hash.getLong() & ~(0b11L << 62)) | (0b10L << 62);
-    // Mark a pseudonym that is made with this process's random key with "-8efe-befe-". That tells a
-    // receiver that the other nodes of the cluster have other pseudonyms.
+    // If the key is this process's random one, put "-8efe-befe-" into the UUID. It tells a receiver
+    // that the cluster's other nodes have other pseudonyms.
     return isOfProcess
         ? new UUID((high & ~0xFFFFL) | 0x8efeL, (low & (-1L >>> 16)) | (0xbefeL << 48))
         : new UUID(high, low);

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks that read from a server one after another, each on a thread that can be abandoned,
- * since a server's getter may hang. There is a timeout for each task and one for all together. A
- * stuck task is not started again. Not thread-safe.
+ * Runs tasks that read from a server one after another, with a timeout for each and one for all.
+ * Each gets a thread that can be abandoned, since a getter may hang. A stuck task is not started
+ * again. Not thread-safe.
  *
  * <p>A late thread is not interrupted, since Java would then close a file that the server's code is
- * reading. Instead, {@link AgentThread#isCancelled} ends the task at the next element.
+ * reading. The task checks {@link AgentThread#isCancelled} instead.
  */
 final class ReadingRunner {
 
@@ -38,13 +38,10 @@ final class ReadingRunner {
   }
 
   /**
-   * Runs the readings and returns their results, by name and in their order. Never takes longer
-   * than the total timeout, and never throws.
+   * Runs the readings within the total timeout, and returns the results of those that succeed, by
+   * name and in order. Never throws. An interrupt skips the remaining readings and stays set.
    *
-   * <p>If the calling thread is interrupted, it stays interrupted, and the remaining readings are
-   * left out.
-   *
-   * @param leftOut receives why readings failed or came too late
+   * @param leftOut receives the reason for each missing result
    */
   <T> Map<String, T> collect(Map<String, Callable<T>> readings, Map<String, String> leftOut) {
     var results = new LinkedHashMap<String, T>();
@@ -102,8 +99,8 @@ final class ReadingRunner {
   }
 
   /**
-   * Runs a reading, and records its failure for the debug file before it rethrows it. After a
-   * timeout, no other thread would see the failure.
+   * Runs a reading, and records any failure for the debug file before rethrowing it, since after a
+   * timeout no other thread would see it.
    */
   private <T> T noting(String name, Callable<T> reading) throws Exception {
     try {
@@ -115,8 +112,8 @@ final class ReadingRunner {
   }
 
   /**
-   * Describes a failure in the agent's own words and with class names, never with an exception's
-   * message, which may hold the server's data.
+   * Describes a failure without the message of a foreign exception, which may hold the server's
+   * data.
    */
   static String reason(Throwable failure) {
     return failure instanceof ReadingFailed known

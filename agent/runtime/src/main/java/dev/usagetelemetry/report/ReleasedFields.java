@@ -10,9 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The sets of fields that the built-in profiles had in earlier releases. Operators have opted in
- * with the names of these sets, and their opt-ins must still count when a profile gets further
- * fields.
+ * The sets of fields that the built-in profiles had in earlier releases. Operators' opt-ins name
+ * these sets, and must still count when a profile gains fields.
  *
  * <p>The build joins {@code released-fields.txt} from a file for each server. It has a line for
  * each product and release: the id, a tab, and the output of {@code dictionary ID --format fields}.
@@ -32,7 +31,10 @@ public final class ReleasedFields {
         .findFirst();
   }
 
-  /** Returns the product's released sets of fields under the default settings, the oldest first. */
+  /**
+   * Returns the message fields that the product had in each release, under the default settings,
+   * the oldest set first.
+   */
   public static List<FieldSet> all(String product) {
     return text()
         .lines()

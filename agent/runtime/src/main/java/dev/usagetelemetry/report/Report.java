@@ -13,13 +13,12 @@ import java.util.function.Predicate;
  *
  * @param message the part that may be sent
  * @param withheld the part that is only logged, for lack of consent; usually empty
- * @param leftOut why parts and fields could not be read, by their names in the message, such as
- *     {@code queues} or {@code configuration.maxThreads}
+ * @param leftOut why parts and fields could not be read or were cut, by keys such as {@code queues}
+ * or {@code configuration.maxThreads}
  * @param absent why other fields have no value; filled only for a preview
- * @param deprecated the deprecated features in use that no earlier message has found; for the log
- *     only
- * @param lost the fields that this message is the first to lack because their captured object is
- *     gone
+ * @param deprecated the deprecated features that are first found in use now; for the log only
+ * @param lost the fields that are first missing now because the server's object was garbage
+ * collected
  */
 public record Report(
     Message message,
@@ -39,12 +38,12 @@ public record Report(
   }
 
   /**
-   * Returns a copy of this report, split into the message that may be sent and the part that is
+   * Returns a copy of this report, with its message split into what may be sent and what is
    * withheld.
    *
-   * @param fields tests whether a field may be sent, by its key with its section
-   * @param tokens tests whether a token (a listed word) may be sent, given the key of its field and
-   *     the token
+   * @param fields tests whether a field may be sent, by its full key
+   * @param tokens tests whether a word from a field's fixed list may be sent, given the field's key
+   * and the word
    */
   public Report sending(Predicate<String> fields, BiPredicate<String, String> tokens) {
     BiFunction<String, MessagePart, TokenSplit> split =

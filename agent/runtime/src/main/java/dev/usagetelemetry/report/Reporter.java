@@ -29,10 +29,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the messages of one server, each from the server's current state.
- *
- * <p>Each top-level part of a message has its own timeout, so that a part that hangs does not lose
- * the others.
+ * Creates the messages of one server from its current state. Each top-level part of a message has
+ * its own timeout, so that a part that hangs does not lose the others.
  */
 public final class Reporter {
 
@@ -40,8 +38,8 @@ public final class Reporter {
   private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * The timeout for each part that a profile marks as slow. These parts are read last, and take no
-   * time from the others.
+   * The timeout for each part of a message that the profile marks as slow. These parts are read
+   * last, and take no time from the others.
    */
   private static final Duration SLOW_PART_TIMEOUT = Duration.ofSeconds(30);
 
@@ -60,8 +58,8 @@ public final class Reporter {
   private final Clock clock;
 
   /**
-   * The pseudonyms for a server without its own random id. Created lazily, since loading
-   * cryptography would slow down the server's start.
+   * Hashes ids with a random key, if the server has no usable key of its own. Created lazily, since
+   * loading cryptography would slow down the server's start.
    */
   private final Supplier<Pseudonyms> ofThisProcess;
 
@@ -81,9 +79,8 @@ public final class Reporter {
    *
    * @param newReadings returns a fresh reader of the server's objects for one report
    * @param embedded returns the other products in this JVM, each with a fresh reader
-   * @param uptimeNanos nanoseconds since the server started, negative if unknown
-   * @param clock determines the period of the pseudonyms
-   * @param detail how much detail a message contains
+   * @param uptimeNanos the time since the server started, negative if unknown
+   * @param clock determines when the hashed ids change
    * @param swallowed records why a part is missing
    */
   public Reporter(
@@ -107,23 +104,24 @@ public final class Reporter {
   }
 
   public enum Occasion {
-    /** A scheduled message is due. The counters then begin a new period. */
+    /** The server is read for a scheduled message, so its usage counters begin a new period. */
     MESSAGE,
     /**
-     * A command asks for a preview, which resets no counter and also finds out why fields are
-     * absent.
+     * The server is read for a command's preview, which resets no counter and also explains absent
+     * fields.
      */
     PREVIEW,
-    /** The agent checks for deprecated features between two messages, which resets no counter. */
+    /**
+     * The server is checked for deprecated features between two messages, which resets no counter.
+     */
     DEPRECATIONS
   }
 
   /**
-   * Another product that runs inside the server and has a profile, such as a servlet container.
-   * Each deployed copy of a framework is a separate instance.
+   * One deployed copy of another product that runs inside the server, such as a servlet container.
    *
    * @param addsSections whether the product adds its own sections to the message, besides its
-   *     version
+   * version
    */
   public record Embedded(Profile profile, Readings readings, boolean addsSections) {
 
@@ -137,11 +135,9 @@ public final class Reporter {
   }
 
   /**
-   * Collects the data and creates the message. Reads the server for at most 10 s, plus 60 s for
-   * parts that the profile marks as slow. A part that fails is left out. The first report and a
-   * preview can take longer.
-   *
-   * <p>Only one report runs at a time, since two could not tell which reading is stuck.
+   * Reads the server and creates a message, without the parts that fail. Reading takes at most 10
+   * s, plus 60 s for parts that the profile marks as slow; the first report and a preview can take
+   * longer. Only one report runs at a time, since two could not tell which reading is stuck.
    */
   public Report report(Occasion occasion) {
     synchronized (runner) {
@@ -195,8 +191,8 @@ public final class Reporter {
 
   /**
    * Returns, for a preview, why optional operands in the profiles' expressions were skipped, and
-   * why the server's key for hashing ids is not used. This reads the server again, and so has a
-   * timeout.
+   * why the server's key for hashing ids is not used. It has a timeout, since it reads the server
+   * again.
    */
   private Map<String, String> unused(Readings own, List<Embedded> others) {
     Callable<Map<String, String>> reading =
@@ -225,8 +221,8 @@ public final class Reporter {
   }
 
   /**
-   * Returns the distinct versions of the embedded products and libraries that the last message
-   * found in the server.
+   * Returns the exact versions of the embedded products and libraries that the last message or
+   * preview found; empty before the first.
    */
   public List<RunningVersion> inside() {
     return inside;
@@ -237,8 +233,8 @@ public final class Reporter {
   }
 
   /**
-   * Returns the deprecated features that the server has begun to use since the last check or
-   * message. Reads only the fields that can show one.
+   * Returns the deprecated features in use that no earlier check or message of this reporter has
+   * found. Reads only the fields with a deprecation.
    */
   public List<DeprecatedUse> newlyDeprecated() {
     synchronized (runner) {
@@ -256,9 +252,8 @@ public final class Reporter {
   }
 
   /**
-   * Returns the entries of a message: those of the server's profile, plus the sections of embedded
-   * components that the server's profile does not have. If two components have the same section,
-   * the first wins.
+   * Returns the sections and top-level fields to read: those of the server's profile, plus those
+   * that embedded components add. If a key occurs twice, the first wins.
    */
   private Map<String, Profile.Entry> entries(List<Embedded> others) {
     var entries = new LinkedHashMap<>(profile.message());
@@ -271,9 +266,9 @@ public final class Reporter {
   }
 
   /**
-   * Warms up the agent's own readers, OSHI and the JDK's cryptography, which take many seconds to
-   * load under a tight CPU limit. A part's short timeout is meant for the server, so the warm-up
-   * has a longer timeout. If it fails, so does the part that needs the library, and that is logged.
+   * Warms up the agent's readers, OSHI and the JDK's cryptography, which can take many seconds to
+   * load under a tight CPU limit, and so would exceed a part's short timeout. A failure here is
+   * logged later, by the part that needs the library.
    */
   private void loadLibrariesOnce() {
     if (!hasLoadedLibraries) {
@@ -373,9 +368,8 @@ public final class Reporter {
   }
 
   /**
-   * Returns the generator of pseudonyms (hashed ids), with the secret key that the profile reads
-   * from the server. Without a usable key, it uses a random one, and ids are comparable only within
-   * this process.
+   * Returns the generator of pseudonyms (hashed ids). It uses the server's secret key if that is
+   * usable and the settings allow it, and otherwise a random key that lasts for this process.
    */
   private Pseudonyms pseudonyms(Readings readings) {
     var key = key(readings);

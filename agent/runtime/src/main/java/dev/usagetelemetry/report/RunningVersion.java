@@ -8,12 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exact version of a server, a component or a library, even if messages are coarse. Advisories
- * are matched against it.
+ * The exact version of a server, a component or a library, against which advisories are matched
+ * even if messages are coarse.
  *
  * @param id the id of its profile, or the key of a library
- * @param name its name in the profile
- * @param version the placeholder {@code 0.0.0} if the version could not be read
+ * @param version {@code 0.0.0} if it could not be read
  * @param packages its package URLs from the profile
  */
 public record RunningVersion(String id, String name, String version, List<String> packages) {
@@ -23,8 +22,8 @@ public record RunningVersion(String id, String name, String version, List<String
   }
 
   /**
-   * Returns the version of each of the profile's libraries, {@code 0.0.0} if it is unknown. A
-   * library is left out only if the server's list of versions was read and lacks it.
+   * Looks up each library's version in the parts of a message; {@code 0.0.0} if it is unknown. A
+   * library is left out only if its list of versions was read and lacks it.
    */
   static List<RunningVersion> ofLibraries(List<Library> libraries, Map<String, MessagePart> parts) {
     var running = new ArrayList<RunningVersion>();

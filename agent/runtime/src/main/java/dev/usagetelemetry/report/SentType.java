@@ -11,11 +11,14 @@ public record SentType(FieldType type, Reduction reduction) {
   public enum Reduction {
     NONE,
     COARSE,
-    /** The value's ids change at each start of the server. */
+    /** The hashed ids in the value change at each start of the server. */
     OF_ONE_RUN
   }
 
-  /** Returns whether both types are the same, ignoring their lists of allowed words. */
+  /**
+   * Returns whether both types and their reductions are equal, ignoring their lists of allowed
+   * words.
+   */
   public boolean differsOnlyInTokensFrom(SentType other) {
     return hasKindOf(other) && reduction == other.reduction;
   }
@@ -29,7 +32,8 @@ public record SentType(FieldType type, Reduction reduction) {
 
   /**
    * Returns whether an opt-in to the other type covers this type too: both are of the same kind,
-   * and the other is reduced in the same way or not at all. Listed tokens are not compared.
+   * and the other has the same reduction (such as rounding) or none. Lists of allowed words are not
+   * compared.
    */
   boolean revealsNoMoreThan(SentType other) {
     return hasKindOf(other) && (reduction == other.reduction || other.reduction == Reduction.NONE);

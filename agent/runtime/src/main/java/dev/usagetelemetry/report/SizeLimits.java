@@ -3,7 +3,7 @@ package dev.usagetelemetry.report;
 import dev.usagetelemetry.report.MessagePart.VersionTally;
 import java.util.Map;
 
-/** Cuts the parts that grow with a cluster down to what a message can hold. */
+/** Limits how many cluster members and counted versions a message holds. */
 final class SizeLimits {
 
   /**

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * Reads a product's own telemetry switch in the same way as a part of a message: on a separate
- * thread, with a timeout.
+ * Reads a value from the server, such as a product's own telemetry switch, on a separate thread and
+ * with a timeout.
  */
 public final class SwitchReader {
 
@@ -23,7 +23,7 @@ public final class SwitchReader {
    * Runs a reading and returns its result.
    *
    * @param name identifies the reading, so that it is not started again while it is stuck
-   * @throws ReadingFailed if the reading fails or times out
+   * @throws ReadingFailed if the reading fails, times out or returns null
    */
   public synchronized <T> T read(String name, Callable<T> reading) {
     if (runner.isStuck(name)) {

@@ -3,8 +3,8 @@ package dev.usagetelemetry.report;
 import java.time.Duration;
 
 /**
- * A length of time as .NET writes it, because EventStoreDB's messages do: {@code
- * [-][d.]hh:mm:ss[.fffffff]}, the constant ("c") format of {@code System.TimeSpan}.
+ * A length of time in the format of EventStoreDB's messages: {@code [-][d.]hh:mm:ss[.fffffff]}, the
+ * constant ("c") format of .NET's {@code System.TimeSpan}.
  *
  * @param ticks units of 100 ns, the finest that the format can show
  */
@@ -17,10 +17,9 @@ public record TimeSpan(long ticks) {
   private static final long PER_DAY = 24 * PER_HOUR;
 
   /**
-   * Converts a duration, rounded down to the tick of 100 ns.
+   * Converts a duration, rounded down to 100 ns.
    *
-   * @throws ArithmeticException if the duration is longer than a TimeSpan can be, about 29,000
-   *     years
+   * @throws ArithmeticException if the duration exceeds about 29,000 years
    */
   public static TimeSpan of(Duration duration) {
     var wholeSeconds = Math.multiplyExact(duration.getSeconds(), PER_SECOND);
@@ -49,8 +48,8 @@ public record TimeSpan(long ticks) {
   }
 
   /**
-   * Returns the absolute value of days, hours or another component. It is not applied to the whole
-   * span, because {@code -Long.MIN_VALUE} does not exist.
+   * Returns the absolute value of a component such as the days. Negating the whole span instead
+   * would overflow for {@code Long.MIN_VALUE}.
    */
   private static long magnitude(long part) {
     return Math.abs(part);

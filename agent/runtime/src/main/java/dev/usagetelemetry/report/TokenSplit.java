@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a field, split into the part that may be sent and the part that is withheld because
- * the opt-in does not cover it. A side without a value is null.
+ * A field's value, split into the part that may be sent and the part that the opt-in does not
+ * cover. Either can be null if there is no such part.
  */
 record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld) {
 
@@ -33,8 +33,8 @@ record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld)
     }
 
     /**
-     * Sends a list of members whole or not at all. Without some of its members, a cluster would
-     * pass for a smaller cluster.
+     * Withholds the whole list of members if any member's state may not be sent, since a partial
+     * list would pass for a smaller cluster.
      */
     @Override
     public TokenSplit members(MessagePart.Members part) {
@@ -53,8 +53,8 @@ record TokenSplit(@Nullable MessagePart leaving, @Nullable MessagePart withheld)
     }
 
     /**
-     * Splits a map by its tokens. The part to send is kept even if it is empty, since its absence
-     * would reveal that a withheld token was there.
+     * Splits a map into the keys that may be sent and those that are withheld. The part to send is
+     * kept even if it is empty, since its absence would reveal that a key was withheld.
      */
     private <V> TokenSplit byKey(Map<String, V> all, Function<Map<String, V>, MessagePart> part) {
       var leaving = new LinkedHashMap<String, V>();

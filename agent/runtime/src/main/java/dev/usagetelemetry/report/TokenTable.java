@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Maps a text that describes the machine to a token from a fixed list, by the words that identify
+ * Maps a text about the machine to a token (a name from a fixed list), by the words that identify
  * each token.
  */
 final class TokenTable {
@@ -19,8 +19,8 @@ final class TokenTable {
   private final List<Row> rows = new ArrayList<>();
 
   /**
-   * Adds a token (a name that messages may carry) with the words that identify it. They match whole
-   * words, ignoring case.
+   * Adds a token (a name that messages may carry) and the words that identify it in a text, as
+   * whole words and ignoring case.
    */
   TokenTable with(String token, String... words) {
     var any = String.join("|", Arrays.stream(words).map(Pattern::quote).toList());
@@ -29,15 +29,14 @@ final class TokenTable {
   }
 
   /**
-   * Returns the token (the name for messages) of the first row that has one of its words in the
-   * text.
+   * Returns the first name in this table for which one of its identifying words occurs in the text.
    */
   Optional<String> find(String text) {
     return rows.stream().filter(row -> row.words.matcher(text).find()).map(Row::token).findFirst();
   }
 
   /**
-   * Returns the token (the name for messages) whose words occur in the text, or else {@link
+   * Returns the first name in this table that a word in the text identifies, or else {@link
    * #OTHER}; empty for a blank text.
    */
   Optional<String> findOrOther(String text) {

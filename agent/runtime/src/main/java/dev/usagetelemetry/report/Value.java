@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value that may leave the process. There are only these seven kinds; data that fits none of
- * them is never sent. Exceptions from the constructors never repeat the value.
+ * One value that may leave the process; data that fits none of these kinds is never sent.
+ * Exceptions from the constructors never repeat the value.
  */
 public sealed interface Value extends MessagePart {
 
@@ -19,17 +19,11 @@ public sealed interface Value extends MessagePart {
   }
 
   /**
-   * How many of something there are. A zero is a real zero; what could not be counted is absent.
-   *
-   * @param value 0 or more
+   * A count of 0 or more. A zero is a real zero: what could not be counted is left out of the
+   * message.
    */
   record Count(long value) implements Value {
-    /**
-     * Rejects a negative count.
-     *
-     * @throws IllegalArgumentException if the value is negative, which servers sometimes use for
-     *     "unknown"
-     */
+    /** Rejects a negative count, which servers sometimes use for "unknown". */
     public Count {
       if (value < 0) {
         throw new IllegalArgumentException("A count cannot be negative");
@@ -50,16 +44,14 @@ public sealed interface Value extends MessagePart {
   }
 
   /**
-   * A version, build tag or commit id.
-   *
-   * @param text at most 64 characters, for instance {@code 23.10.0.0}, {@code oss-v23.10.0} or
-   *     {@code 2091bb932}
+   * A version, build tag or commit id of at most 64 characters, such as {@code 23.10.0.0}, {@code
+   * oss-v23.10.0} or {@code 2091bb932}.
    */
   record Version(String text) implements Value {
 
     /**
-     * The placeholder for something that runs but whose version is unknown. It fits every released
-     * schema, and no collector takes it for a release.
+     * The placeholder for an unknown version. It fits every released schema, and no collector takes
+     * it for a release.
      */
     static final Version UNKNOWN = new Version("0.0.0");
 
@@ -67,11 +59,7 @@ public sealed interface Value extends MessagePart {
       return read instanceof Version version ? version : UNKNOWN;
     }
 
-    /**
-     * Validates the text.
-     *
-     * @throws IllegalArgumentException if the text does not look like a version
-     */
+    /** Rejects a text that is not a version, build tag or commit id. */
     public Version {
       StringShape.VERSION.require(text);
     }
@@ -82,17 +70,9 @@ public sealed interface Value extends MessagePart {
     }
   }
 
-  /**
-   * A word from a fixed list, such as {@code Leader}.
-   *
-   * @param name a capital, then at most 39 letters and digits
-   */
+  /** A word from a fixed list, such as {@code Leader}. */
   record Token(String name) implements Value {
-    /**
-     * Validates the name.
-     *
-     * @throws IllegalArgumentException if the name does not look like a token
-     */
+    /** Rejects a name that is not a capital followed by at most 39 letters and digits. */
     public Token {
       StringShape.TOKEN.require(name);
     }
@@ -104,9 +84,8 @@ public sealed interface Value extends MessagePart {
   }
 
   /**
-   * An id from {@link Pseudonyms}, or the random id of a receipt.
-   *
-   * @param id sent in lower case
+   * A hashed id from {@link Pseudonyms}, or a message's own random id (its receipt). It is sent in
+   * lower case.
    */
   record Pseudonym(UUID id) implements Value {
     @Override
@@ -115,11 +94,7 @@ public sealed interface Value extends MessagePart {
     }
   }
 
-  /**
-   * How long the server has been up, or how long its counters have counted.
-   *
-   * @param span the time since the server started, or since the previous message
-   */
+  /** How long the server has been up, or how long its counters have counted for this message. */
   record Uptime(TimeSpan span) implements Value {
     @Override
     public <R> R accept(Visitor<R> visitor) {

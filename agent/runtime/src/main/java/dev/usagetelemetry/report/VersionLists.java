@@ -6,26 +6,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Extracts the versions from the texts in a list. These texts come from clients and plug-ins, not
- * from the vendor, and so are not trusted.
- */
+/** Extracts versions from texts that come from clients and plug-ins, and so are not trusted. */
 final class VersionLists {
 
   private VersionLists() {}
 
   /**
-   * Extracts the version from a text. A client can call itself anything, so four numbers are
-   * rejected as a possible IP address.
+   * Returns the version with which a text begins; empty if it has none or begins like an IPv4
+   * address, since a client can call itself anything.
    */
   static Optional<String> find(String text) {
     return VersionText.find(text).filter(version -> !VersionText.beginsWithAddress(version));
   }
 
   /**
-   * Returns the counts by version, skipping texts that hold no version.
+   * Adds up counts by the version in each text, and skips texts without one.
    *
-   * @throws ReadingFailed if there are texts but no version, since the tally is not really empty
+   * @throws ReadingFailed if there are texts but no version, since an empty result would be wrong
    */
   static Map<String, Long> count(Map<String, Long> byText) {
     var counts = new TreeMap<String, Long>();

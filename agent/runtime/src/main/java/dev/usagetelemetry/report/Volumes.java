@@ -13,10 +13,8 @@ final class Volumes {
   private Volumes() {}
 
   /**
-   * Adds up the sizes of the directories' volumes, and counts each volume once.
-   *
-   * @return bytes; 0 if the size of any volume is unknown, since a partial sum would pass for the
-   *     total
+   * Returns the total size in bytes of the directories' volumes, each counted once; 0 if any size
+   * is unknown, since a partial sum would pass for the total.
    */
   static long totalSpace(List<File> directories) throws IOException {
     if (directories.size() == 1) {
@@ -37,17 +35,16 @@ final class Volumes {
   }
 
   /**
-   * Returns the size of a directory's volume, or 0. Avoids {@code FileStore}, which needs a mount
-   * point that a chroot may lack.
+   * Returns the size of a directory's volume in bytes; 0 if it is unknown. Avoids {@code
+   * FileStore}, which needs a mount point that a chroot may lack.
    */
   private static long totalSpace(File directory) {
     return directory.exists() ? directory.getTotalSpace() : 0;
   }
 
   /**
-   * Returns a value that is equal for all directories of a volume, also if the volume is mounted in
-   * several places. Linux's list of mounts comes first, since Btrfs gives the files of each
-   * subvolume their own device number.
+   * Returns a value that identifies a directory's volume, wherever that is mounted. Prefers Linux's
+   * list of mounts to the file's device number, which differs for each Btrfs subvolume.
    */
   private static Object volumeOf(Path directory, Mounts mounts) throws IOException {
     var device = mounts.deviceOf(directory);

@@ -1,4 +1,7 @@
-/** Turns readings and machine facts into a message. Only typed values get through its gate. */
+/**
+ * Turns what was read from the server and the machine into a message, which holds only typed values
+ * and no free text.
+ */
 @NullMarked
 package dev.usagetelemetry.report;
 

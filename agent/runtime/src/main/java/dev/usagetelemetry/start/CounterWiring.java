@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a hook that counts calls with the state of its server. It uses no lambdas, since it runs
- * while the JVM loads a class of the server, maybe during the server's start.
+ * Connects a hook that counts calls with the state of its server. It avoids lambdas, since it runs
+ * while the JVM loads a server's class, maybe during the start.
  */
 final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
 
@@ -31,7 +31,8 @@ final class CounterWiring implements Predicate<Hook>, Consumer<Class<?>> {
   }
 
   /**
-   * Returns whether the hook may count calls: it waits for no other hook, or that hook has fired.
+   * Returns whether the hook may count calls yet: false while another hook that must fire first has
+   * not fired.
    */
   @Override
   public boolean test(Hook hook) {

@@ -23,9 +23,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the calls from the hooks in instrumented classes, on the server's own threads and in a
- * few instructions each. Stores the objects that the hooks capture. When a server starts for the
- * first time, starts the agent's thread, which does everything else.
+ * Receives the calls from the hooks in instrumented classes, and stores the objects that they
+ * capture. It runs on the server's own threads, so it leaves the real work to the agent's thread,
+ * which it starts when a server starts.
  */
 final class SignalHandler implements SignalReceiver {
 
@@ -77,17 +77,16 @@ final class SignalHandler implements SignalReceiver {
       var server = server(hook);
       server.recordUnavailable(hook);
       if (server.cannotDetectStart() && context.settings().brandedFor().contains(hook.profile())) {
-        // The jar is branded for this product, but no hook can detect this version's start. Wake
-        // the agent's thread so that it logs this.
+        // This vendor's jar is for this product, but no hook can detect this version's start. Wake
+        // the agent's thread, which logs that.
         wake();
       }
     }
   }
 
   /**
-   * Records that a hook's method could not be instrumented. If the hook counts calls, its counter
-   * becomes unknown, unless the method only forwards to another, which the counter's other hooks
-   * may count.
+   * Records that a hook's method could not be instrumented. If the hook counts calls, its count
+   * becomes unknown, unless the method only forwards to another that may be counted instead.
    */
   @Override
   public void refused(Hook hook, Placement.Refused why) {
@@ -100,9 +99,9 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Returns whether to hook the JDK's server socket classes: to report unknown servers, or to
-   * notice a known product whose start no hook would signal. Always false if the setting {@code
-   * product} names the server, or a vendor's jar is for specific products.
+   * Returns whether to hook the JDK's server socket classes, in order to report unknown servers or
+   * to notice a known product whose start no hook would signal. False if the setting {@code
+   * product} or a vendor's jar names the product.
    */
   @Override
   public boolean needsListeners() {
@@ -235,10 +234,9 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Returns whether to hold a strong reference to the first or latest object that a hook captures.
-   * False for a stop hook. Also false with the plain jar and only built-in profiles if the system
-   * class loader did not load {@code host}: the server's launcher or container then keeps the
-   * object alive.
+   * Returns whether the agent must hold a strong reference to the object that a hook captures. With
+   * the plain jar and only built-in profiles, that is needed only if the system class loader loaded
+   * {@code host}; otherwise the server's launcher or container keeps the object alive.
    */
   private boolean needsKeeping(Hook hook, Class<?> host) {
     var settings = context.settings();
@@ -268,8 +266,8 @@ final class SignalHandler implements SignalReceiver {
   }
 
   /**
-   * Makes the agent's thread check consent now. A server or configuration that has just appeared
-   * may hold an opt-out, and may be gone again before the next message.
+   * Makes the agent's thread check consent soon, since a server or configuration that has just
+   * appeared may hold an opt-out, and may be gone before the next message.
    */
   private void requestConsentCheck() {
     var running = telemetry;

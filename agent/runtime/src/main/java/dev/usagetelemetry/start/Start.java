@@ -28,11 +28,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the agent inside the isolated class loader: reads the settings and the index of hooks, and
- * creates the {@link Watcher}. It runs in premain or while a server's class is loading, so it loads
- * little and is silent, unless it fails.
- *
- * <p>It implements JDK interfaces because its caller is in another class loader.
+ * Starts the agent inside its isolated class loader: reads the settings and creates the {@link
+ * Watcher}, which instruments servers. It runs in premain or while a server's class is loading, so
+ * it loads little and is silent unless it fails. It implements JDK interfaces because its caller is
+ * in another class loader.
  */
 public final class Start
     implements BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>, Supplier<String> {
@@ -46,11 +45,12 @@ public final class Start
    * Starts the agent.
    *
    * @param fromPremain five values: the transformer that is registered with the JVM; the agent's
-   *     arguments, or null; the growing list of the arguments of every copy of the agent in this
-   *     JVM; the agent's system properties, as they were in premain; the growing list of the
-   *     arguments of the copies that were attached at run time
-   * @return the transformer that instruments servers, or after a bad setting one that keeps other
-   *     copies of the agent off; empty if there is neither
+   * arguments, or null; the growing list of the arguments of every copy of the agent in this JVM;
+   * the agent's system properties, as they were in premain; the growing list of the arguments of
+   * the copies that were attached at run time
+   * @return the transformer that instruments servers; empty if the agent stays off. If the agent
+   * has arguments and a setting is invalid, a transformer that only blocks other copies of the
+   * agent
    */
   @Override
   public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] fromPremain) {
@@ -61,7 +61,10 @@ public final class Start
         : started(instrumentation, fromPremain);
   }
 
-  /** Returns why the agent stays off, for the command {@code status}; empty if the agent runs. */
+  /**
+   * Returns why the agent refused to start, for the command {@code status}; empty if it did not
+   * refuse.
+   */
   @Override
   public String get() {
     return refusal;
@@ -109,8 +112,8 @@ public final class Start
   }
 
   /**
-   * Returns the profile for a server that the setting {@code product} names. The setting is rare,
-   * so {@link NamedServer} is loaded only if it is set.
+   * Returns a profile for the server that the setting {@code product} names. The check avoids
+   * loading {@link NamedServer} without that rare setting.
    */
   private static Optional<Profile> named(Settings settings) throws IOException {
     return settings.product().isPresent() ? NamedServer.of(settings) : Optional.empty();
@@ -128,8 +131,8 @@ public final class Start
   }
 
   /**
-   * Registers a transformer that keeps all copies of the agent off. Another copy may be attached
-   * with valid arguments, but this copy's invalid arguments may have meant an opt-out.
+   * Registers a transformer that blocks all copies of the agent in this JVM, even those with valid
+   * arguments, since this copy's invalid arguments may have meant an opt-out.
    */
   private static Optional<AwakeAgent> keepOthersOff(
       Instrumentation instrumentation, ClassFileTransformer registered) {
@@ -138,8 +141,8 @@ public final class Start
       disabled.register();
       return Optional.of(disabled);
     } catch (IOException unreadable) {
-      // A second copy of the agent cannot start either: it is the same jar, with the same
-      // unreadable index.
+      // Nothing needs blocking: another copy of this jar cannot read its index of hooks either, and
+      // so cannot start.
       return Optional.empty();
     }
   }

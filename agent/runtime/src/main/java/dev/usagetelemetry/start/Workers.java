@@ -14,17 +14,16 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a process that has run for a minute is a worker: a service that needs no port,
- * such as a queue's consumer. The evidence is the service label that its organization's policy
- * gives it.
+ * Decides whether a process that has run for a minute is a worker: a service without a port, such
+ * as a queue's consumer. The evidence is a service label from its organization's policy.
  */
 public final class Workers implements BiPredicate<@Nullable String, Map<String, String>> {
   /** Called by reflection from {@code entry.Dormant}. */
   public Workers() {}
 
   /**
-   * Returns whether this process is a worker (a labeled service that needs no port), without
-   * starting the agent. A bad setting gives false, and prints nothing.
+   * Returns whether this process counts as a service even without a port, without starting the
+   * agent. An invalid setting silently gives false.
    *
    * @param arguments the agent's arguments
    * @param properties the agent's system properties, as they were in premain
@@ -45,8 +44,8 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
 
   /**
    * Returns whether this process counts as a service even without a port: the settings allow that,
-   * a policy gives it a service label, and it is no command-line tool. Tools inherit the label of
-   * the container that they run in.
+   * a policy gives it a service label, and it is no command-line tool, which would inherit its
+   * container's label.
    */
   static boolean isThisProcessAWorker(Settings settings) throws IOException {
     var command = System.getProperty("sun.java.command", "");

@@ -7,9 +7,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Checks whether a certificate is for a host whose name has an underscore. The JDK rejects every
- * such name as invalid, so this class compares the names itself. The JDK has already decided
- * whether to trust the certificate.
+ * Matches a certificate against a host name with an underscore, which the JDK rejects as invalid.
+ * The JDK has already checked that the certificate is trusted.
  */
 final class CertificateNames {
 

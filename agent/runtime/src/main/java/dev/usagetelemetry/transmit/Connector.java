@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to an endpoint, directly or through a proxy, and encrypted if the endpoint is. */
+/** Connects to an endpoint, directly or through a proxy, with TLS if its URL is HTTPS. */
 final class Connector {
 
   /**
@@ -50,7 +50,10 @@ final class Connector {
 
   /** Receives each socket before it connects, so that another thread can close it on a timeout. */
   interface SocketOwner {
-    /** Registers the socket, or throws if the exchange is already over. */
+    /**
+     * Registers the socket to be closed on a timeout, or throws if the attempt to send is already
+     * over.
+     */
     void keep(Socket socket) throws IOException;
   }
 
@@ -82,8 +85,8 @@ final class Connector {
           failure.isRefusedConnection() || WITHOUT_CERTIFICATE.contains(failure.status());
       return isRefused ? failure.lacking(MissingFeature.CLIENT_CERTIFICATE) : failure;
     }
-    // Without elliptic curves, the JVM also cannot verify the signature of a certificate authority
-    // that uses them.
+    // A JVM without elliptic curves can also report an untrusted certificate, since it cannot
+    // verify an authority's signature that uses them.
     var isOfTheHandshake =
         failure.isRefusedConnection() || failure.kind() == Kind.CERTIFICATE_NOT_TRUSTED;
     return isOfTheHandshake && !Tls.hasEllipticCurves()
@@ -106,16 +109,15 @@ final class Connector {
   }
 
   /**
-   * Tries the addresses of a host one after the other. Each address gets half of the remaining time
-   * and the last gets all of it, so that an address that hangs does not keep the agent from trying
-   * the others.
+   * Connects to the first address that accepts. Each address but the last gets half of the
+   * remaining time, so that one that hangs leaves time for the others.
    */
   Socket open(InetAddress[] addresses, int port, SocketOwner owner) throws IOException {
     IOException failure = new SocketTimeoutException();
     long end = System.nanoTime() + timeout.toNanos();
     for (int i = 0; i < addresses.length; i++) {
       InetAddress address = addresses[i];
-      // Plain HTTP must stay on this machine, and the hosts file can point localhost anywhere.
+      // Refuse plain HTTP to another machine, since the hosts file can point localhost anywhere.
       if (!endpoint.isEncrypted() && !address.isLoopbackAddress()) {
         throw new SendingException(Kind.LOCALHOST_ELSEWHERE);
       }
@@ -124,7 +126,8 @@ final class Connector {
       if (millis <= 0) {
         break;
       }
-      // Pass NO_PROXY, because a plain socket asks the server's ProxySelector for a SOCKS proxy.
+      // Without NO_PROXY, the socket would ask the host application's ProxySelector for a SOCKS
+      // proxy.
       Socket socket = new Socket(Proxy.NO_PROXY);
       owner.keep(socket);
       try {
@@ -152,7 +155,8 @@ final class Connector {
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     ResponseHead response = ResponseHead.read(socket.getInputStream());
     if (!response.isComplete()) {
-      // The unread rest of the proxy's response would be taken for the start of the TLS handshake.
+      // The proxy's response head is too long, and its unread rest would be taken for the start of
+      // the TLS handshake.
       throw new SendingException(Kind.PROXY_RESPONSE_TOO_LONG);
     }
     if (!response.isSuccess()) {

@@ -48,7 +48,10 @@ final class Exchange implements Runnable {
     }
   }
 
-  /** Ends the exchange, whatever it is doing, and returns its outcome. Does not wait. */
+  /**
+   * Aborts the HTTP exchange without waiting, and returns its outcome: a timeout if it has none
+   * yet.
+   */
   synchronized Outcome end() {
     ended = true;
     close();
@@ -90,8 +93,8 @@ final class Exchange implements Runnable {
   }
 
   /**
-   * Reads the response body, which may hold notices or an OpenTelemetry rejection. If the body
-   * never comes or is broken, the message counts as delivered, as the status said.
+   * Reads the body of a 2xx response, which may hold notices (such as advisories) or an
+   * OpenTelemetry rejection. If the body is missing or broken, the message counts as delivered.
    */
   private Outcome withBody(ResponseHead response, InputStream in) {
     Outcome delivered = new Outcome.Delivered();
@@ -132,8 +135,8 @@ final class Exchange implements Runnable {
   }
 
   /**
-   * Reads why a collector has refused the message. The reason is a code in a header field, since no
-   * text from the network may reach a log.
+   * Returns why a collector has refused the message, from a code in a header field; {@code STATUS}
+   * without a known code. It uses codes, since no text from the network may reach a log.
    */
   private static Kind refusal(ResponseHead response) {
     return switch (response.field("usage-telemetry-refusal").orElse("")) {
@@ -173,10 +176,7 @@ final class Exchange implements Runnable {
     return result;
   }
 
-  /**
-   * Closes the TCP socket, even below TLS: closing a TLS socket talks to the peer, and can take as
-   * long as the peer likes.
-   */
+  /** Closes the TCP socket and not the TLS socket above it, whose closing can block on the peer. */
   private synchronized void close() {
     if (socket == null) {
       return;
@@ -184,7 +184,7 @@ final class Exchange implements Runnable {
     try {
       socket.close();
     } catch (IOException alreadyGone) {
-      // The socket is unusable either way, which is all that closing is for.
+      // Ignore the failure: the socket is unusable either way.
     }
   }
 }

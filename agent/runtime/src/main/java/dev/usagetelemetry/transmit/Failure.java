@@ -1,12 +1,12 @@
 package dev.usagetelemetry.transmit;
 
 /**
- * Why an attempt to send has failed. Code decides by the kind and the status; {@link #toString} is
- * for people, and has no name, address or path.
+ * Why an attempt to send has failed. {@link #toString} is only for people, and has no host name,
+ * address or path.
  *
  * @param status the HTTP status from the endpoint or the proxy; 0 if none came
- * @param exception the simple class name of an exception that no kind describes; else empty
- * @param missingFeature the missing TLS feature that probably made the endpoint refuse or hang up
+ * @param exception the simple class name of an unexpected exception; otherwise empty
+ * @param missingFeature the missing TLS feature that probably caused the failure
  */
 public record Failure(Kind kind, int status, String exception, MissingFeature missingFeature) {
   public Failure(Kind kind, int status, String exception) {
@@ -79,7 +79,10 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
     return new Failure(kind, status, exception, cause);
   }
 
-  /** Returns whether the peer has ended TLS, or the connection under it, without an answer. */
+  /**
+   * Returns whether the TLS handshake failed, or the connection broke before a complete response
+   * head came.
+   */
   boolean isRefusedConnection() {
     return kind == Kind.HANDSHAKE_FAILED
         || kind == Kind.CONNECTION_BROKEN

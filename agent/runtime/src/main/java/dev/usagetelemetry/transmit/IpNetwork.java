@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A range of IP addresses, such as {@code 10.0.0.0/8} or {@code 2001:db8::/32}, or a single one.
- * Accepts only numeric addresses and never looks up a name.
+ * A range of IP addresses, such as {@code 10.0.0.0/8} or {@code 2001:db8::/32}, or a single
+ * address. It never looks up a name.
  */
 record IpNetwork(InetAddress address, int prefix) {
 
@@ -16,7 +16,7 @@ record IpNetwork(InetAddress address, int prefix) {
       Pattern.compile(
           "%1$s(?:\\.%1$s){3}".formatted("(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"));
 
-  /** Parses a range; empty for any other text. A single address is a range of one. */
+  /** Parses a CIDR range or a single numeric address; empty for any other text. */
   static Optional<IpNetwork> of(String text) {
     var slash = text.indexOf('/');
     var address = address(slash < 0 ? text : text.substring(0, slash));
@@ -54,15 +54,14 @@ record IpNetwork(InetAddress address, int prefix) {
     }
     var literal = isV6 && !text.startsWith("[") ? "[" + text + "]" : text;
     try {
-      // This causes no DNS lookup: Java never resolves a valid dotted quad or a text in brackets as
-      // a name.
+      // Java makes no DNS lookup for a valid dotted quad or a text in brackets.
       return Optional.of(InetAddress.getByName(literal));
     } catch (UnknownHostException notAnAddress) {
       return Optional.empty();
     }
   }
 
-  /** Parses a decimal number from 0 to {@code max}; -1 for anything else. */
+  /** Parses up to three decimal digits; -1 for other text or a number above {@code max}. */
   private static int number(String digits, int max) {
     var number = digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
     return number <= max ? number : -1;

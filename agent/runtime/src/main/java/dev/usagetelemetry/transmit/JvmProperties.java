@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM's settings for connections, as its own clients see them: system properties, and for those
- * that are not set the defaults in {@code conf/net.properties} of the Java installation.
+ * Looks up a network setting as the JDK's own clients do: in the system properties, and then in the
+ * Java installation's {@code net.properties}.
  */
 final class JvmProperties implements UnaryOperator<@Nullable String> {
 

@@ -8,7 +8,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key manager that presents no client certificate, since one would identify the server. It
+ * A key manager that presents no client certificate, since one would identify the sender. It
  * records whether the endpoint asked for one, to explain a failure.
  */
 final class NoClientCertificate extends X509ExtendedKeyManager {

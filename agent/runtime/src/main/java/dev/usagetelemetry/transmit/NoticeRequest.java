@@ -8,11 +8,10 @@ import dev.usagetelemetry.model.HeaderField;
 import java.util.List;
 
 /**
- * A request for the notices (advisories, releases, end of support) of a product, which sends no
- * message and no version.
+ * A request for a product's notices (advisories, releases, end of support), which sends no message
+ * and no version.
  *
  * @param product the id of the profile
- * @param headers the HTTP header fields that the endpoint needs
  */
 public record NoticeRequest(String product, List<HeaderField> headers) implements Request {
 

@@ -20,10 +20,10 @@ final class OtlpRecord {
   private OtlpRecord() {}
 
   /**
-   * Writes an OTLP request with one log record, whose service name is the id of the profile.
+   * Writes an OTLP request with one log record, whose service name is the profile's id.
    *
-   * @param key the idempotency key. It is written into the record, since a relay drops the HTTP
-   *     header fields and the receiver must still detect a repeated attempt
+   * @param key the idempotency key. It goes into the record, so that a receiver can detect a
+   * repeated attempt even if a relay drops the HTTP header fields
    */
   static void write(
       String event, String profile, UUID key, Instant time, String message, JsonGenerator out) {
@@ -51,7 +51,8 @@ final class OtlpRecord {
 
   private static void writeRecord(
       String event, UUID key, Instant time, String message, JsonGenerator out) {
-    // Set the time, since log stores file a record without a time under 1970.
+    // Compute the record's time in nanoseconds, since log stores file a record without a time under
+    // 1970.
     var nanos = time.getEpochSecond() + "000000000";
     out.writeStartObject();
     out.writeStringProperty("timeUnixNano", nanos);

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * The body of a successful response to OpenTelemetry's protocol. It can say that the endpoint has
- * dropped the record that it accepted: <a
- * href="https://opentelemetry.io/docs/specs/otlp/#partial-success-1">partial success</a>.
+ * Checks the body of a successful OTLP response, which can still say that the endpoint has dropped
+ * the record: <a href="https://opentelemetry.io/docs/specs/otlp/#partial-success-1">partial
+ * success</a>.
  */
 final class OtlpResponse {
 

@@ -7,10 +7,10 @@ import java.util.OptionalLong;
 public sealed interface Outcome {
 
   /**
-   * The endpoint answered with a 2xx status.
+   * The endpoint has accepted the request with a 2xx status.
    *
-   * @param notices the advisories and support dates in the answer; empty if it has none or none
-   *     were requested
+   * @param notices the advisories and support dates in the response; empty if it has none or none
+   * were requested
    */
   record Delivered(Optional<Notices> notices) implements Outcome {
 
@@ -20,10 +20,11 @@ public sealed interface Outcome {
   }
 
   /**
-   * The attempt failed.
+   * The attempt to send has failed.
    *
-   * @param retryAfterSeconds how long the endpoint asked the agent to wait, if it did
-   * @param isFinal whether a retry with the same message would fail again
+   * @param retryAfterSeconds the endpoint's {@code Retry-After} plus a random delay; empty if it
+   * sent none
+   * @param isFinal whether the same message should not be tried again
    */
   record Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal)
       implements Outcome {

@@ -21,16 +21,15 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The HTTP request for a message: the message in the format that the endpoint expects, with the
- * header fields that it asks for. Every request names its product, so that one URL can take all
- * products. OpenTelemetry and CloudEvents add what they require: a random id for each message, and
- * for OpenTelemetry a time to the second.
+ * The HTTP request for a message, in the endpoint's format. It names its product, so that one URL
+ * can take all products. OpenTelemetry and CloudEvents add what they require: a random id, and for
+ * OpenTelemetry a time to the second.
  *
  * @param product the id of the profile; empty in a message that is only logged
  * @param json the body, without white space
- * @param key the idempotency key, random for each message, so that a receiver counts a repeated
- *     attempt once
- * @param service the service label, which is sent in a header field; null if there is none
+ * @param key the message's random idempotency key, so that a receiver counts a repeated attempt
+ * once
+ * @param service the service's name for a header field, or null
  */
 public record Payload(
     Format format,
@@ -49,7 +48,6 @@ public record Payload(
     headers = List.copyOf(headers);
   }
 
-  /** Creates a payload with a new idempotency key and without a product. */
   public Payload(Format format, String json, List<HeaderField> headers) {
     this(format, "", json, headers, UUID.randomUUID(), false, null);
   }
@@ -60,11 +58,11 @@ public record Payload(
   }
 
   /**
-   * Wraps a message as the settings say. If a policy has replaced the endpoint, the message is sent
-   * in the policy's format and with its header fields: those of the settings are for the original
-   * endpoint and may include a vendor's key.
+   * Wraps a message for sending, with the format and header fields of the settings. If the
+   * organization's policy has replaced the endpoint, the policy's are used, since the settings'
+   * header fields may include a vendor's key.
    *
-   * @param profile the id of its profile
+   * @param profile the id of the profile
    * @param time when the message was made
    * @param message compact JSON
    */
@@ -93,9 +91,8 @@ public record Payload(
   }
 
   /**
-   * Returns a copy of this payload with this process's service label if it goes to the endpoint of
-   * the organization's policy, and otherwise without a label. Do not call it for a stored message
-   * that another process has made.
+   * Returns a copy with this process's service label if the endpoint comes from the organization's
+   * policy, and otherwise without a label. Do not call it for another process's stored message.
    */
   public Payload labeled(Settings settings, Consent.Granted consent) {
     var label = consent.hasPolicyEndpoint() ? settings.service().orElse(null) : null;
@@ -122,9 +119,8 @@ public record Payload(
   }
 
   /**
-   * Returns the HTTP/1.1 request as one array, so that it travels in as few packets as possible. It
-   * reveals nothing about the machine, while the JDK's own clients would send the exact Java
-   * version.
+   * Returns the HTTP/1.1 request as one array, so that it travels in few packets. Unlike the JDK's
+   * clients, it puts no Java version into the header fields.
    */
   @Override
   public byte[] request(Endpoint endpoint) {
@@ -151,7 +147,10 @@ public record Payload(
     return (head + "\r\n" + json).getBytes(UTF_8);
   }
 
-  /** Returns the request line and the header fields that every request has. */
+  /**
+   * Returns the start of an HTTP request: the request line, {@code Host}, {@code User-Agent} and
+   * any product.
+   */
   static StringBuilder begin(String method, Endpoint endpoint, String product) {
     var head = new StringBuilder(method);
     head.append(' ').append(endpoint.pathAndQuery()).append(" HTTP/1.1\r\n");

@@ -4,14 +4,14 @@ import dev.usagetelemetry.model.Endpoint;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** Decides which hosts bypass the proxy, from lists in either of the two usual formats. */
+/** Decides which hosts bypass the proxy, by {@code http.nonProxyHosts} or {@code no_proxy}. */
 final class ProxyExclusions {
 
   private ProxyExclusions() {}
 
   /**
-   * Returns whether a list in the format of {@code http.nonProxyHosts} excludes the endpoint.
-   * Entries are separated by {@code |}, and {@code *} at either end matches anything.
+   * Returns whether an {@code http.nonProxyHosts} list exempts the endpoint from the proxy. Entries
+   * are separated by {@code |}, and {@code *} at either end matches anything.
    */
   static boolean isExcludedByProperty(String list, Endpoint endpoint) {
     String host = endpoint.host().toLowerCase(Locale.ROOT);
@@ -20,10 +20,10 @@ final class ProxyExclusions {
   }
 
   /**
-   * Returns whether a list in the format of {@code no_proxy} excludes the endpoint. Entries are
-   * separated by commas. A host covers itself and its subdomains, with or without a leading dot;
-   * with a port, only that port. An address or a range such as {@code 10.0.0.0/8} covers numeric
-   * addresses. {@code *} covers everything.
+   * Returns whether a comma-separated {@code no_proxy} list exempts the endpoint from the proxy. A
+   * host, with or without a leading dot, covers itself and its subdomains; with a port, only that
+   * port. An address or a range such as {@code 10.0.0.0/8} covers numeric addresses. {@code *}
+   * covers everything.
    */
   static boolean isExcludedByVariable(String list, Endpoint endpoint) {
     return anyOf(list, ",", entry -> entry.equals("*") || covers(entry, endpoint));
@@ -59,7 +59,7 @@ final class ProxyExclusions {
     }
     String host = entry;
     int colon = entry.indexOf(':');
-    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // IPv6 has several colons.
+    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // Several colons mean an IPv6 address.
     if (hasPort) {
       host = entry.substring(0, colon);
       if (!entry.substring(colon + 1).equals(Integer.toString(endpoint.port()))) {

@@ -14,19 +14,18 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the proxy that the operator has set, without asking a {@code ProxySelector} of the server.
- * The JVM's settings come first ({@link JvmProperties}): {@code https.proxyHost} or {@code
- * proxyHost}, with {@code http.nonProxyHosts}, and {@code java.net.useSystemProxies}. Then come
- * {@code https_proxy} or {@code all_proxy}, with {@code no_proxy}, in lower or upper case.
- * Connections to this machine never use an HTTP proxy.
+ * Finds the proxy that the operator has set, without asking a {@code ProxySelector} of the host
+ * application. The first of these that is set decides: {@code https.proxyHost} or {@code proxyHost}
+ * (with {@code http.nonProxyHosts}), {@code socksProxyHost} (with {@code socksNonProxyHosts} too),
+ * a system proxy under {@code java.net.useSystemProxies}, and {@code https_proxy} or {@code
+ * all_proxy} (with {@code no_proxy}, all in lower or upper case). Connections to this machine
+ * ignore HTTP proxies.
  *
- * <p>The password may come from any property or variable that is about the same host and port. One
- * proxy never gets the password of another.
+ * <p>The password may come from any property or variable for the same host and port. One proxy
+ * never gets the password of another.
  *
- * <p>The agent does not support SOCKS, and does not bypass it: if {@code socksProxyHost} or a
- * variable sets a SOCKS proxy, the attempt fails, even to this machine. Hosts are exempt through
- * {@code socksNonProxyHosts} or {@code no_proxy}, and other machines also through {@code
- * http.nonProxyHosts}.
+ * <p>The agent neither supports nor bypasses SOCKS: if a SOCKS proxy applies, the attempt fails,
+ * even to this machine.
  */
 final class ProxySettings {
 
@@ -43,8 +42,8 @@ final class ProxySettings {
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
   /**
-   * All variables that can name a proxy, including those for plain HTTP, through which the agent's
-   * own requests never go.
+   * All variables that can name a proxy, including {@code http_proxy}, which the agent's requests
+   * never use.
    */
   private static final List<String> ALL_PROXY_VARIABLES =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY", "http_proxy", "HTTP_PROXY");
@@ -53,10 +52,8 @@ final class ProxySettings {
   private final UnaryOperator<@Nullable String> environment;
 
   /**
-   * Creates the settings, which are looked up again for each attempt to send.
-   *
-   * @param properties returns a system property, or null if it is not set
-   * @param environment returns an environment variable, or null if it is not set
+   * Creates the settings from lookups of system properties and environment variables. These return
+   * null for an unset name, and are called again for each attempt to send.
    */
   ProxySettings(
       UnaryOperator<@Nullable String> properties, UnaryOperator<@Nullable String> environment) {
@@ -115,9 +112,9 @@ final class ProxySettings {
         return named.credentials();
       }
     }
-    // Fall back to user and password properties whose prefix has no host property. Those of
-    // https.proxy apply to whichever proxy HTTPS takes. Any others might be meant for another
-    // proxy, so they apply only if no other proxy is set.
+    // Fall back to a user and password without a matching host property. https.proxyUser applies to
+    // any proxy. The others might be meant for another proxy, so they apply only if no other is
+    // set.
     for (String prefix : PROPERTY_PREFIXES) {
       String credentials = credentialsInProperties(prefix);
       if (credentials != null
@@ -159,7 +156,10 @@ final class ProxySettings {
     return named instanceof Route.Tunnel tunnel && tunnel.hasAddressOf(proxy);
   }
 
-  /** Returns the proxy that the variables set for an endpoint; empty if there is none. */
+  /**
+   * Returns the value of {@code https_proxy} or else {@code all_proxy}; empty if neither applies.
+   * For a loopback endpoint, only a SOCKS proxy applies.
+   */
   private String proxyInVariables(Endpoint endpoint) {
     String own = variable("https_proxy", "HTTPS_PROXY");
     String all = variable("all_proxy", "ALL_PROXY");
@@ -185,9 +185,9 @@ final class ProxySettings {
   }
 
   /**
-   * Returns the route through the operating system's proxy, which only the JDK's own {@code
-   * ProxySelector} knows. If the server has replaced that selector, the route is unusable, so as
-   * not to bypass a proxy that may be there.
+   * Returns the route that the operating system's proxy settings give, which only the JDK's own
+   * {@code ProxySelector} knows. If the host application has replaced that selector, the route is
+   * unusable, so as not to bypass a proxy.
    */
   private static Route bySystem(Endpoint endpoint) {
     ProxySelector selector = ProxySelector.getDefault();
@@ -204,8 +204,8 @@ final class ProxySettings {
   }
 
   /**
-   * Parses the value of a proxy variable, {@code http://[user:password@]host[:port][/]}. The scheme
-   * is optional.
+   * Parses a proxy variable, {@code [http://][user:password@]host[:port][/]}. A malformed value or
+   * another scheme gives an unusable route.
    */
   private static Route byVariable(String proxy) {
     try {
@@ -231,8 +231,8 @@ final class ProxySettings {
   }
 
   /**
-   * Decodes a URL's user info to {@code user:password}. A missing password is empty, and the colon
-   * stays (RFC 7617).
+   * Decodes a URL's user info to {@code user:password}, with the colon even if there is no password
+   * (RFC 7617).
    */
   private static String userAndPassword(String userInfo) {
     String both = userInfo.contains(":") ? userInfo : userInfo + ":";

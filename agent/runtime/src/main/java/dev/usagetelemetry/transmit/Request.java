@@ -5,7 +5,7 @@ import dev.usagetelemetry.model.Format;
 
 sealed interface Request permits Payload, NoticeRequest {
 
-  /** The header field that asks for notices, with its line end. */
+  /** The header line that asks the endpoint for notices, such as advisories. */
   String FOR_NOTICES = "Usage-Telemetry-Notices: true\r\n";
 
   byte[] request(Endpoint endpoint);

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.util.Locale;
 
 /**
- * Reads the beginning of an HTTP response's body. The timeout of the exchange ends a body that
- * arrives too slowly.
+ * Reads an HTTP response's body up to a size limit. The timeout of the whole attempt ends a body
+ * that arrives too slowly.
  */
 final class ResponseBody {
 
@@ -16,10 +16,8 @@ final class ResponseBody {
   private ResponseBody() {}
 
   /**
-   * Reads the response body, as far as it arrives.
-   *
-   * @param head the head of the response, whose body is next in the stream
-   * @param maxBytes how many bytes to read at most
+   * Reads at most {@code maxBytes} of the body that follows {@code head} in the stream. The result
+   * is empty for status 204 or an incomplete head.
    */
   static byte[] read(ResponseHead head, InputStream in, int maxBytes) throws IOException {
     if (head.status() == NO_CONTENT || !head.isComplete()) {
@@ -31,8 +29,8 @@ final class ResponseBody {
   }
 
   /**
-   * Returns how many bytes to read. Without a {@code Content-Length}, that is the limit, and the
-   * body ends with the connection.
+   * Returns how many bytes to read: the {@code Content-Length}, but at most {@code maxBytes}.
+   * Without that field, the body ends with the connection, so the result is {@code maxBytes}.
    */
   private static int length(ResponseHead head, int maxBytes) {
     try {
@@ -56,8 +54,8 @@ final class ResponseBody {
   }
 
   /**
-   * Reads the line with the size of the next chunk: hexadecimal digits that a chunk extension may
-   * follow. The result is capped at the limit.
+   * Reads a chunk's size line (hexadecimal digits, and maybe an extension), and returns the size,
+   * but at most {@code maxBytes}.
    */
   private static int size(InputStream in, int maxBytes) throws IOException {
     var size = 0L;

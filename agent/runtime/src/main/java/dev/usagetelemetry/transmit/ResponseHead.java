@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of an HTTP response, and its header fields as far as they were read.
+ * The status and header fields of an HTTP response.
  *
  * @param lines the status line and then the header fields, with folded fields joined into one line
- * @param isComplete whether the head was read up to its blank line; false if it was too long
+ * @param isComplete false if the head was too long to be read to its end
  */
 record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
@@ -23,19 +23,17 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
   private static final int MAX_HEAD_BYTES = 4096;
 
   /**
-   * Status 101 is treated as a final error and not as an interim response, since the agent asks for
-   * no other protocol.
+   * This 1xx status counts as an error and not as an interim response, since the agent asks for no
+   * other protocol.
    */
   private static final int SWITCHING_PROTOCOLS = 101;
 
   /**
-   * Reads up to the blank line, byte by byte so that nothing after it is consumed: after a proxy's
-   * response, another protocol follows. A few hundred small reads a day cost nothing.
+   * Reads the head of the final response, up to its blank line or the size limit. It reads byte by
+   * byte, since TLS follows a proxy's response and must not be consumed. Interim responses are
+   * skipped (RFC 9110, 15.2); the attempt's timeout ends an endless series.
    *
-   * <p>A server may send any number of interim responses first (RFC 9110, 15.2). The deadline of
-   * the exchange ends an endless series.
-   *
-   * @throws IOException when the connection breaks before that, or the answer is not HTTP/1
+   * @throws IOException if the connection breaks first, or the response is not HTTP/1
    */
   static ResponseHead read(InputStream in) throws IOException {
     ResponseHead head = readOne(in);
@@ -70,8 +68,8 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
     ByteArrayOutputStream read = new ByteArrayOutputStream(512);
     int lineLength = 0;
     boolean whole = false;
-    // An interim (1xx) head that is too long must still be read to its end, since the real response
-    // follows it. The excess is not kept.
+    // Whether to read on past the size limit, discarding the excess. An interim (1xx) head needs
+    // that, since the real response follows it.
     boolean mustEnd = false;
     while (!whole && (read.size() < MAX_HEAD_BYTES || mustEnd)) {
       int b = in.read();

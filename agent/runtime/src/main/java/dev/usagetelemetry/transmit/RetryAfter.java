@@ -21,17 +21,14 @@ import java.util.regex.Pattern;
 final class RetryAfter {
 
   /**
-   * Matches the day of the week at the start of a date, which is dropped: it is redundant, and a
-   * wrong day should not fail the parsing.
+   * Matches the weekday at the start of a date. It is dropped, so that a wrong weekday does not
+   * fail the parsing.
    */
   private static final Pattern WEEKDAY = Pattern.compile("^\\p{Alpha}+,? +");
 
   private static final long MIN_SPREAD = 30;
 
-  /**
-   * A longer delay (over a hundred years) gets no jitter, which could overflow. The agent never
-   * waits that long anyway.
-   */
+  /** A delay above this limit (a hundred years) gets no jitter, which could overflow. */
   private static final long MAX_JITTERED_SECONDS = 100L * 365 * 24 * 3600;
 
   private RetryAfter() {}
@@ -65,9 +62,9 @@ final class RetryAfter {
   }
 
   /**
-   * Returns a parser for all three forms of an HTTP date: {@code 06 Nov 1994 08:49:37 GMT}, {@code
-   * 06-Nov-94 08:49:37 GMT} and {@code Nov 6 08:49:37 1994}. Month names are English, whatever the
-   * server's locale is.
+   * Returns a parser for the three forms of an HTTP date without their weekday: {@code 06 Nov 1994
+   * 08:49:37 GMT}, {@code 06-Nov-94 08:49:37 GMT} and {@code Nov 6 08:49:37 1994}. Month names are
+   * English in any locale.
    */
   private static DateTimeFormatter form(LocalDate today) {
     return new DateTimeFormatterBuilder()

@@ -7,10 +7,10 @@ sealed interface Route {
   record Direct() implements Route {}
 
   /**
-   * A connection through a tunnel of the HTTP proxy at this host and port. The proxy sees the
-   * endpoint's address and nothing else.
+   * A connection through a CONNECT tunnel of the HTTP proxy at this host and port. The proxy sees
+   * the endpoint's address, but not the message.
    *
-   * @param credentials {@code user:password}, if a setting has them for this proxy
+   * @param credentials {@code user:password} for the proxy, or null
    */
   record Tunnel(String host, int port, @Nullable String credentials) implements Route {
 
@@ -20,8 +20,8 @@ sealed interface Route {
     }
 
     /**
-     * Returns the host without brackets. A URL has an IPv6 address in brackets, and a system
-     * property may have it without them.
+     * Returns the host without the brackets of an IPv6 address, which a URL has and a system
+     * property may lack.
      */
     private String bareHost() {
       return host.replace("[", "").replace("]", "");

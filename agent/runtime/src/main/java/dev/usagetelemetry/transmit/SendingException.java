@@ -36,8 +36,8 @@ final class SendingException extends IOException {
   }
 
   /**
-   * Classifies any exception as a failure. Never uses the messages of the JDK's exceptions: they
-   * contain host names, addresses and parts of certificates.
+   * Classifies an exception as a failure. Never uses its message, which may contain host names,
+   * addresses and parts of certificates.
    */
   static Failure failureOf(Throwable thrown) {
     if (thrown instanceof SendingException ours) {
@@ -54,7 +54,8 @@ final class SendingException extends IOException {
     }
     if (thrown instanceof SSLException) {
       if (isCausedBy(thrown, InvalidAlgorithmParameterException.class)) {
-        // The JDK throws this if the trust store is empty or was opened without its password.
+        // The JDK's InvalidAlgorithmParameterException means that the trust store is empty or was
+        // opened without its password.
         return Failure.of(Kind.NO_TRUSTED_CERTIFICATES);
       }
       return Failure.of(

@@ -22,10 +22,9 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds TLS to a connected socket, with our own SSL context. The server can replace the JVM's
- * default context, socket factory and hostname verifier, and may have made them trust anybody or
- * present its own certificate. Sessions are not shared either. Each exchange creates a new context,
- * so nothing stays in memory between two messages.
+ * Adds TLS to a connected socket with the agent's own SSL context, since the host application may
+ * have made the JVM's default context, socket factory or hostname verifier trust anybody or present
+ * its certificate. Each connection gets a new context, so no session is shared or stays in memory.
  */
 class Tls {
 
@@ -40,9 +39,9 @@ class Tls {
   /**
    * Starts TLS on a connected socket, and verifies the peer's certificate.
    *
-   * @param sendsServerName whether to send a host name with an underscore through SNI. Without SNI,
-   *     a server with several hosts shows another host's certificate; with it, a server written in
-   *     Java refuses the connection
+   * @param sendsServerName whether to use SNI for a host name with an underscore. Without SNI, a
+   * peer with several hosts shows the wrong certificate; with it, a peer written in Java refuses
+   * the connection
    */
   SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName, KeyManager keys)
       throws IOException {
@@ -51,8 +50,8 @@ class Tls {
     String host = named.endsWith(".") ? named.substring(0, named.length() - 1) : named;
     SSLSocket socket = (SSLSocket) factory(keys).createSocket(connected, host, port, true);
     SSLParameters parameters = socket.getSSLParameters();
-    // Without endpoint identification, a socket accepts a trusted certificate of any other host.
-    // Names with an underscore are checked below.
+    // Have the JDK check that the certificate is for this host. It cannot for a name with an
+    // underscore, which is checked after the handshake.
     parameters.setEndpointIdentificationAlgorithm(isUnderscored(host) ? null : "HTTPS");
     if (sendsServerName && isUnderscored(host)) {
       parameters.setServerNames(List.of(new HostName(host)));
@@ -66,8 +65,8 @@ class Tls {
   }
 
   /**
-   * Performs the TLS handshake. Other security providers, such as Bouncy Castle's for FIPS, throw
-   * exceptions of their own, which become an {@link SSLException}.
+   * Performs the TLS handshake. If another security provider, such as Bouncy Castle's for FIPS,
+   * throws its own kind of I/O exception, that is wrapped in an {@link SSLException}.
    */
   private static void handshake(SSLSocket socket) throws IOException {
     try {
@@ -112,8 +111,8 @@ class Tls {
       try {
         context.init(new KeyManager[] {keys}, trusted(), null);
       } catch (KeyManagementException inFipsMode) {
-        // In FIPS mode the JDK accepts only its own key managers. Without any key manager, it
-        // presents no client certificate either.
+        // Retry without a key manager, since in FIPS mode the JDK accepts only its own. It still
+        // presents no client certificate.
         context.init(null, trusted(), null);
       }
       return context.getSocketFactory();

@@ -14,26 +14,23 @@ import org.jspecify.annotations.Nullable;
  * Posts messages to an endpoint. All connections and name lookups begin here, and sending a message
  * needs a {@link Consent.Granted}.
  *
- * <p>It speaks HTTP/1.1 itself, over a socket, since the JDK's clients are shared with the server
- * in this JVM. {@code HttpURLConnection} passes our URI to the server's {@code CookieHandler} and
- * sends the cookies that it returns, such as a user's name. The server's {@code
- * URLStreamHandlerFactory} creates it, it can send a POST twice if a connection breaks, and it
+ * <p>It speaks HTTP/1.1 itself, since the JDK's clients are shared with the host application.
+ * {@code HttpURLConnection} uses the host's {@code URLStreamHandlerFactory} and {@code
+ * CookieHandler}, whose cookies may name a user, can send a POST twice if a connection breaks, and
  * starts the JDK's logging. {@code java.net.http.HttpClient} leaves a thread that wakes every 3 s.
  *
- * <p>Each attempt runs on its own thread, because a name lookup cannot be interrupted: the caller
- * returns when the time is up, whatever happens. It then closes the socket, which ends the thread.
- * Only a thread that is stuck in a lookup stays until the resolver returns, and then ends without
- * connecting. Until then, no other attempt starts.
+ * <p>Each attempt has its own thread, because a name lookup cannot be interrupted. On a timeout,
+ * the caller closes the socket and returns. A thread that is stuck in a lookup ends later without
+ * connecting, and until then no other attempt starts.
  *
- * <p>The agent still shares with the server: the JVM's trust store ({@code
- * javax.net.ssl.trustStore}), its security providers and {@code jdk.tls.*} properties, its name
- * resolver, and a {@code SocketImplFactory}.
+ * <p>Still shared with the host are the JVM's trust store ({@code javax.net.ssl.trustStore}),
+ * security providers, {@code jdk.tls.*} properties, name resolver and {@code SocketImplFactory}.
  */
 public final class Transmission {
 
   /**
-   * The time limit for a whole attempt, including the DNS lookup. Half of it is for the TCP
-   * connection.
+   * The time limit for a whole attempt to send, including the DNS lookup. Opening the TCP
+   * connection may take half of it.
    */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -51,10 +48,10 @@ public final class Transmission {
   private @Nullable Thread stuck;
 
   /**
-   * Creates a transmission that trusts the certificates which the JVM trusts, and uses the JVM's
-   * proxy.
+   * Creates a transmission that uses the JVM's trust store and proxy settings.
    *
-   * @param variables the environment variables, which may name a proxy too; null if one is not set
+   * @param variables looks up an environment variable, such as {@code https_proxy}; gives null if
+   * it is not set
    * @param swallowed records why an attempt failed
    */
   public Transmission(UnaryOperator<@Nullable String> variables, SwallowedErrors swallowed) {
@@ -88,9 +85,9 @@ public final class Transmission {
   }
 
   /**
-   * Makes one attempt to fetch notices, with the same time limit as {@link #send}. It sends nothing
-   * about a server and needs no consent, so only a command that a person runs may call it ({@code
-   * HouseTest} checks that).
+   * Makes one attempt to fetch notices, such as advisories, with the time limit of {@link #send}.
+   * It sends nothing about a server and checks no consent, so only a command that a person runs may
+   * call it ({@code HouseTest}).
    */
   public Outcome fetch(Endpoint endpoint, NoticeRequest request) {
     return attempt(endpoint, request);

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of the agent that exist once in a JVM. */
+/** The settings, profiles and state that all servers in a JVM share. */
 public final class AgentContext {
 
   private final Settings settings;
@@ -31,7 +31,10 @@ public final class AgentContext {
   private final SwallowedErrors swallowed;
   private final Map<String, Server> servers = new ConcurrentHashMap<>();
 
-  /** Created lazily, since a tool that only loads a server's class never needs consent. */
+  /**
+   * The opt-outs and opt-ins. Created lazily, since a tool that only loads a server's class never
+   * needs them.
+   */
   private @Nullable ConsentState consent;
 
   private volatile boolean hasGivenWay;
@@ -81,7 +84,7 @@ public final class AgentContext {
   }
 
   /**
-   * Notes that the agent in a vendor's branded jar reports this JVM, so that this copy of the agent
+   * Notes that another copy of the agent, in a vendor's jar, reports this JVM, so that this copy
    * stays silent.
    */
   public void giveWay() {
@@ -93,8 +96,9 @@ public final class AgentContext {
   }
 
   /**
-   * Returns whether a profile is a component (a library such as a connection pool) that adds its
-   * sections to the messages of the server that it runs in.
+   * Returns whether a profile is a component (a library such as a connection pool) that may add
+   * sections to the server's messages. In a vendor's jar for specific products, it must be among
+   * them or be a custom profile.
    */
   boolean addsSections(ProfileHeader profile) {
     return profile.rank() == Profile.Rank.COMPONENT
@@ -108,8 +112,8 @@ public final class AgentContext {
   }
 
   /**
-   * Returns a finder for the products in this JVM whose start the agent cannot detect in their
-   * version.
+   * Returns a finder for the products in this JVM that have a version whose start the agent cannot
+   * detect.
    */
   public UnfollowedVersions unfollowed() {
     return new UnfollowedVersions(
@@ -136,16 +140,16 @@ public final class AgentContext {
   }
 
   /**
-   * Returns the consent decision that the startup notice to the operator describes. It ignores
-   * temporary failures to read a product's own telemetry switch.
+   * Returns the consent decision for the notice at startup. It uses only the stored opt-outs and
+   * opt-ins, and so ignores a source that is unreadable for the moment.
    */
   Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));
   }
 
   /**
-   * Returns the fields that the operator is asked to opt in to, or null if no opt-in is required.
-   * The classes that list the fields are thus loaded only for an opt-in.
+   * Returns the message fields that the operator must opt in to; null if no opt-in is required, so
+   * that their classes are not loaded.
    */
   private OptIn.@Nullable Fields askedFields(ProfileHeader reporting) {
     return consent().requiresOptIn() ? ProductFields.forOptIn(this, reporting.id()) : null;

@@ -45,8 +45,8 @@ final class Delivery {
   /**
    * Makes one attempt to send the payload.
    *
-   * @param reporter the reporter that made the message, which knows the exact versions to match
-   *     notices against
+   * @param reporter knows the exact versions against which advisories in the response are matched;
+   * if null, they are ignored
    */
   Outcome send(Consent.Granted consent, Payload payload, @Nullable Reporter reporter) {
     var ready = transmission;

@@ -6,8 +6,8 @@ import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the loaded classes of this JVM through {@link Instrumentation}. A JVM that is exiting may
- * return null for a list, which becomes an empty array.
+ * Lists this JVM's loaded classes through {@link Instrumentation}. The null that an exiting JVM may
+ * return becomes an empty array.
  */
 public final class InstrumentedClasses implements JvmClasses {
 

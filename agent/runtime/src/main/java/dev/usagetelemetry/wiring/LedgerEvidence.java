@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Supplies what the ledger file (the local record of messages) records about why a message is sent
- * or not. It looks up the opt-out variables again for each message, since a product that starts
- * later adds its own variable.
+ * Supplies the evidence of consent for an entry in the ledger (the local record of messages). It
+ * lists the opt-out variables anew for each message, since a product that starts later adds its
+ * own.
  */
 final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
 

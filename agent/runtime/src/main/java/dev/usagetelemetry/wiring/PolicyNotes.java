@@ -12,7 +12,7 @@ final class PolicyNotes {
 
   private PolicyNotes() {}
 
-  /** Returns a log line for each problem with the policy that the operator should correct. */
+  /** Returns a log line for each problem with the organization's policy file. */
   static List<LogText> about(Policy policy, AgentContext context) throws IOException {
     var notes = new ArrayList<LogText>();
     if (context.settings().hasUntrustedPolicy()) {
@@ -34,8 +34,8 @@ final class PolicyNotes {
   }
 
   /**
-   * Returns whether any profile has a top-level section of this name. A miss reads every profile,
-   * but only a policy with a mistake causes a miss.
+   * Returns whether any profile's message has this top-level key, ignoring case. A miss reads every
+   * profile, but only a mistake in the policy causes one.
    */
   private static boolean hasSection(String name, AgentContext context) throws IOException {
     for (var id : context.profiles().ids()) {

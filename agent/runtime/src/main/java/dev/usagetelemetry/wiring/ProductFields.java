@@ -24,8 +24,8 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Creates an instance. The return type is the interface, so that the JVM can verify the caller
-   * without loading this class.
+   * Creates an instance, typed as the interface so that the JVM can verify the caller without
+   * loading this class.
    */
   static OptIn.Fields forOptIn(AgentContext context, String profile) {
     return new ProductFields(context, profile);
@@ -40,8 +40,8 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Returns the fields including those of every component profile, as a vendor's jar sent them up
-   * to 1.0.0-rc.2.
+   * Returns the product's fields plus those of every component (library) profile, as a vendor's jar
+   * sent them up to 1.0.0-rc.2.
    */
   FieldSet withEveryComponent() {
     return with(component -> true);
@@ -88,9 +88,8 @@ final class ProductFields implements OptIn.Fields {
   }
 
   /**
-   * Finds the set of message fields with this name (a hash) as an earlier jar sent it: with the
-   * fields of every library that has a profile. The vendor may not have recorded that set with
-   * {@code brand --since}.
+   * Finds the field set with this name (a hash) among those that older jars sent, which included
+   * every library's fields. The vendor may not have recorded that set with {@code brand --since}.
    */
   private Optional<FieldSet> ofEarlierJar(String name) {
     var fields = withEveryComponent();

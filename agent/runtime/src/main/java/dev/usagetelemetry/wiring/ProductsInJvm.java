@@ -26,8 +26,8 @@ final class ProductsInJvm implements Products {
   private final AgentContext context;
 
   /**
-   * Created lazily, for the first product that has its own telemetry switch or application
-   * configuration to read.
+   * Reads the products' own telemetry switches and application configurations. Created on first
+   * use.
    */
   private @Nullable Switches switches;
 
@@ -36,8 +36,8 @@ final class ProductsInJvm implements Products {
   }
 
   /**
-   * Creates an instance. The return type is the interface, so that the JVM can verify the caller
-   * without loading either type.
+   * Creates an instance, typed as the interface so that the JVM can verify the caller without
+   * loading either type.
    */
   static Products of(AgentContext context) {
     return new ProductsInJvm(context);
@@ -129,8 +129,8 @@ final class ProductsInJvm implements Products {
   }
 
   /**
-   * Returns whether the product has an application configuration that may opt out. A custom profile
-   * that replaces a built-in profile keeps the built-in hooks for the configuration.
+   * Returns whether the product has an application configuration that may hold an opt-out. Hooks
+   * for it count too, since a custom profile keeps those of the built-in profile that it replaces.
    */
   @Override
   public boolean hasConfiguration(ProfileHeader product) {

@@ -10,9 +10,9 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes through a logger that the server itself provides, and that an expression in its profile
- * finds: any object with a method {@code info(String)}. Unless a known framework is behind it, the
- * text also goes to standard error.
+ * Logs through a logger that an expression in the profile finds in the server: any object with a
+ * method {@code info(String)}. Unless a known framework is behind it, the text also goes to
+ * standard error.
  */
 final class ProfilesLogger implements LogRoute {
 

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and sends the messages of one server. Reads the profile, and loads the classes for
- * reading and sending, only with the first message: an hour after the start, and not during it.
+ * Creates and sends the messages of one server. It reads the full profile and loads the classes for
+ * reading and sending on first use, to keep that work out of the server's start.
  */
 public final class Reporting implements MessageSender {
 
@@ -40,8 +40,8 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * Returns the reporter, which creates one message at a time. It is replaced when a setting
-   * restricts the messages after the start.
+   * Returns the reporter, which creates the messages. A new one replaces it when a setting reduces
+   * their detail after the start.
    */
   public Reporter reporter() throws IOException {
     return reports().reporter();
@@ -64,10 +64,7 @@ public final class Reporting implements MessageSender {
     return consent;
   }
 
-  /**
-   * Returns the last result of {@link #consent}, or null before the first call. Does not check
-   * consent again, and never blocks.
-   */
+  /** Returns the last result of {@link #consent}, or null before the first call. Never blocks. */
   @Nullable Consent lastDecision() {
     return lastDecision;
   }
@@ -83,8 +80,8 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * Returns how long the ids in messages can last: as the server's profile says. If only an
-   * embedded library's profile has ids, they last 90 days if the server's profile has a {@code
+   * Returns how long the hashed ids in messages can stay the same, by the server's profile. If only
+   * a library's profile has ids, that is 90 days if the server's profile has a {@code
    * pseudonymKey}, and otherwise until the process ends.
    */
   private Ids idsOfProfiles() throws IOException {
@@ -125,8 +122,8 @@ public final class Reporting implements MessageSender {
   }
 
   /**
-   * Returns the name (a hash) of the set of all fields that may be sent; empty if the agent's jar
-   * has become unreadable.
+   * Returns the hash that names the set of fields that may be sent; empty if the agent's jar is
+   * unreadable.
    */
   String fields() {
     return reports().fields();

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the messages of one server, each with the detail that the settings allow at that time. A
- * server's start does not load this class.
+ * Creates the messages of one server, each with the detail that the settings allow at that time. It
+ * is separate so that a server's start does not load it.
  */
 final class Reports {
 
@@ -46,7 +46,7 @@ final class Reports {
   }
 
   /**
-   * Returns the reporter, and replaces it if a setting has restricted the detail since. This reads
+   * Returns the reporter, a new one if the settings for the messages' detail have changed. It reads
    * the profiles under a lock, so the MBean's getters must not call it.
    */
   synchronized Reporter reporter() throws IOException {
@@ -84,16 +84,16 @@ final class Reports {
   }
 
   /**
-   * Returns whether the settings have reduced the allowed detail since {@link #next} made the last
-   * message.
+   * Returns whether the last message from {@link #next} is too detailed to send, because the
+   * settings for its detail have changed since.
    */
   boolean isLastTooDetailed() {
     return !detail().equals(detailOfLastReport);
   }
 
   /**
-   * Returns why the server's {@code pseudonymKey} is refused; empty if it is used, absent or
-   * unreadable.
+   * Returns why the server's key for hashing ids is refused as too easy to guess; empty if it is
+   * usable, absent or unreadable.
    */
   Optional<String> keyRefusal() throws IOException {
     var profile = context.profiles().get(server.profile());
@@ -119,8 +119,8 @@ final class Reports {
   }
 
   /**
-   * Returns the name (a hash) of the set of all fields that may be sent; empty if the agent's jar
-   * has become unreadable.
+   * Returns the hash that names the set of fields that may be sent; empty if the agent's jar is
+   * unreadable.
    */
   String fields() {
     var known = fields;

@@ -56,8 +56,8 @@ final class ServerReaders {
   /**
    * Returns a new reader of the server's objects.
    *
-   * @param endsPeriod whether the values go into a message, so that the counters start again at
-   *     zero
+   * @param endsPeriod whether the usage counters start again at zero, as they do for a scheduled
+   * message
    */
   Readings readings(Profile profile, boolean endsPeriod) {
     return readings(profile, endsPeriod, server.captured(), classes);
@@ -83,9 +83,9 @@ final class ServerReaders {
   }
 
   /**
-   * Makes the reader flag the server's version if it is a distributor's repackaged build. Skipped
-   * if the profile is the operator's or a vendor's jar names it, since its author may be that
-   * distributor.
+   * Makes the reader append {@code +build} to the version of a distributor's or a development
+   * build. Skipped if the profile is the operator's or a vendor's jar names it, since its author
+   * may be that distributor.
    */
   private Readings markingDistributors(Profile profile, Readings readings) {
     if (!context.profiles().customIds().contains(profile.id())
@@ -114,9 +114,8 @@ final class ServerReaders {
   }
 
   /**
-   * Returns the other products that run in this JVM, in a fixed order. Leaves out unknown servers,
-   * products that are opted out and unreadable profiles. For a deprecation check, returns only
-   * components with deprecated fields.
+   * Returns the other known products that run in this JVM and are not opted out, sorted by profile
+   * id. For a deprecation check, returns only the components that have deprecated fields.
    */
   private List<Embedded> embedded(Occasion occasion) {
     var embedded = new ArrayList<Embedded>();
@@ -135,7 +134,8 @@ final class ServerReaders {
             }
           }
         } catch (IOException gone) {
-          // Somebody has replaced the agent's jar while it runs, so this product is left out.
+          // Leave this product out: its profile is unreadable, since the agent's jar was replaced
+          // while it runs.
         }
       }
     }

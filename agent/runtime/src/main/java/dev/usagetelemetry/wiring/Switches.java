@@ -19,16 +19,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Reads a product's own telemetry switch, and the configuration of its applications, which may opt
- * out. The package {@code consent} decides what the values mean.
+ * Reads possible opt-outs from a product's own telemetry switch and from its applications'
+ * configurations. The package {@code consent} decides what they mean.
  */
 final class Switches {
 
   private static final Duration SWITCH_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * Generous, since a server may have many applications, each with many configuration sources, and
-   * be busy starting them.
+   * The timeout for reading all applications' configurations. It is generous, since a server may
+   * have many, and be busy starting them.
    */
   private static final Duration CONFIGURATION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -41,8 +41,8 @@ final class Switches {
   private final Map<String, Profile> profiles = new HashMap<>();
 
   /**
-   * Whether each product's telemetry switch has been read. False means that reading it was tried
-   * while the product ran, and has failed so far.
+   * By product, whether its telemetry switch has ever been read. False means that all attempts so
+   * far have failed, at least one of them while the product ran.
    */
   private final Map<String, Boolean> wasSwitchRead = new HashMap<>();
 
@@ -53,8 +53,8 @@ final class Switches {
   private final Set<String> optedOut = ConcurrentHashMap.newKeySet();
 
   /**
-   * The application configurations that have yet to be read, by product id and the subject of the
-   * search.
+   * Tracks which applications' configurations have not yet been searched, for each pair of a
+   * product id and a sought setting.
    */
   private final Map<String, UnreadApplications> unread = new HashMap<>();
 
@@ -65,7 +65,7 @@ final class Switches {
   }
 
   /**
-   * Returns whether the product's own telemetry switch opts out.
+   * Returns whether the product's own telemetry switch opts out, or has done so earlier.
    *
    * @throws ReadingFailed if the switch cannot be read
    */
@@ -97,8 +97,8 @@ final class Switches {
     if (optedOut.contains(profile.id()) || switches.read(profile.id() + ".optOut", reading)) {
       return true;
     } else if (!server.isRunning() && readings.lackAllCaptures(condition)) {
-      // A condition such as "options exists and options.quiet" is also false before the options are
-      // captured, so false proves nothing yet.
+      // Treat the switch as unreadable: a condition such as "options exists and options.quiet" is
+      // also false before the agent has seen the options.
       throw new ReadingFailed("has no value");
     }
     return false;
@@ -126,10 +126,10 @@ final class Switches {
   }
 
   /**
-   * Returns the names and values of the matching properties in the configurations of a product's
-   * applications.
+   * Returns the names and values of the matching properties in a product's application
+   * configurations, including those that earlier calls for this subject found.
    *
-   * @throws ReadingFailed if the configuration of any application cannot be read
+   * @throws ReadingFailed if any application's configuration cannot be read
    */
   synchronized List<Map.Entry<String, String>> configured(
       String product, String subject, Predicate<String> isSought) {

@@ -31,9 +31,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's main thread, which begins when a server first starts. It finds out which server this
- * JVM is, and sets up the reporting for it. To load few classes during the server's start, this
- * code uses no lambdas (contributing/decisions/0012).
+ * The agent's main thread, which finds out which server this JVM is and sets up its reporting. It
+ * avoids lambdas, to load few classes during the server's start (contributing/decisions/0012).
  */
 public final class Telemetry implements Runnable {
 
@@ -58,7 +57,7 @@ public final class Telemetry implements Runnable {
 
   /**
    * Makes the agent's thread check consent soon. Does nothing before the reporting loop exists,
-   * since the loop begins with that check.
+   * which begins with that check anyway.
    */
   public void requestConsentCheck() {
     var loop = running;
@@ -82,14 +81,15 @@ public final class Telemetry implements Runnable {
       if (context.hasGivenWay()) {
         return;
       }
-      // Count from the server's start and not from this thread's: a connection pool may have
-      // started the thread long before the server started.
+      // Count time from the server's start, since a connection pool may have started this thread
+      // long before.
       var sinceTheStart = new Ticker(chosen.uptimeNanos());
       for (var note : notes(context)) {
         note.print();
       }
       var loop = loop(chosen, context.profiles().header(chosen.profile()), sinceTheStart);
-      // Check again, since end() had no effect before the loop existed.
+      // Check again whether a vendor's copy of the agent has taken over, since end() had no effect
+      // before the loop existed.
       if (!context.hasGivenWay()) {
         loop.run();
       }
@@ -120,9 +120,9 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Prints a line for each other product in this JVM whose start the agent cannot detect in its
-   * version. Prints nothing in a vendor's jar for specific products, or if another copy of the
-   * agent reports.
+   * Prints a line about other products in this JVM that have a version whose start the agent cannot
+   * detect. Prints nothing in a vendor's jar for specific products, or if another copy of the agent
+   * reports.
    */
   private void printUnfollowed(@Nullable ProfileHeader reporting) throws IOException {
     if (context.settings().brandedFor().isEmpty() && !context.hasGivenWay()) {
@@ -133,8 +133,8 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Returns log lines about problems in the profiles, settings and policy that the operator should
-   * correct, although the agent runs.
+   * Returns log lines about problems in the profiles, settings and policy that do not stop the
+   * agent.
    */
   static List<LogText> notes(AgentContext context) throws IOException {
     var notes = new ArrayList<>(context.profiles().notes());
@@ -147,8 +147,8 @@ public final class Telemetry implements Runnable {
   }
 
   private TelemetryLoop loop(Server server, ProfileHeader header, Ticker ticker) {
-    // Read the settings again, so that the disclosure reflects the restrictions that the server has
-    // set by now.
+    // Read the settings again, so that the notice at startup reflects restrictions that the server
+    // has set by now.
     context.consent().refresh();
     var settings = context.settings();
     var identity =
@@ -176,8 +176,8 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Creates the log, which writes through the logging frameworks that the profile names, or tries
-   * all frameworks if it names none.
+   * Creates the log, which tries the frameworks and loggers that the profile names, or all known
+   * frameworks if it names none.
    */
   private TelemetryLog log(ProfileHeader header, Server server, Reporting reporting) {
     // Open java.io, so that the agent can check whether System.err still leads to standard error.
@@ -214,8 +214,9 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Returns the listeners for each reporting cycle, and registers the MBean if the JVM has JMX. The
-   * ledger comes first, so that JMX only shows messages that are already recorded.
+   * Returns the listeners for each message's outcome, and arranges the MBean's registration if the
+   * JVM has JMX. The ledger file's listener comes first, so that JMX shows a final outcome only
+   * after it is recorded.
    */
   private List<CycleListener> listeners(
       TelemetryStatus known, Reporting reporting, ProfileHeader header) {
@@ -247,9 +248,8 @@ public final class Telemetry implements Runnable {
   }
 
   /**
-   * Registers a shutdown hook that marks the server as stopping. Some servers (ZooKeeper, H2) run
-   * none of their own methods on SIGTERM, and a report during the shutdown would show a
-   * half-stopped server. The hook sets a field and delays nothing.
+   * Registers a shutdown hook that only marks the server as stopping, so that no report shows a
+   * half-stopped server. Some servers (ZooKeeper, H2) run none of their own methods on SIGTERM.
    */
   private static void atShutdown(Server server) {
     try {

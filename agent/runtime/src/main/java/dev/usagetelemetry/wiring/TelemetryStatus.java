@@ -22,9 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the telemetry in this JVM, as JMX and the command {@code explain} show it.
- * Monitoring tools read every attribute at each scrape, so no getter reads from the server or waits
- * for it.
+ * The state of the telemetry, as JMX and the command {@code explain} show it. Monitoring tools read
+ * every attribute at each scrape, so no getter reads from the server or waits for it.
  */
 public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
@@ -60,8 +59,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   }
 
   /**
-   * Registers this object as an MBean now or, if the server has not started JMX yet, after a later
-   * message.
+   * Registers this object as an MBean. If the host application has not started JMX yet, it tries
+   * again after each message.
    */
   void exposeOverJmx(MBeanRegistration jmx) {
     management = jmx;
@@ -99,8 +98,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   }
 
   /**
-   * Returns whether somebody has opted out. False if messages are held back only because a source
-   * of opt-outs is unreadable.
+   * Returns whether the last consent check found an opt-out. False if messages are held back only
+   * because a source of opt-outs is unreadable.
    */
   public boolean hasOptedOut() {
     return reporting.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();

@@ -1,4 +1,4 @@
-/** Sets up telemetry for a started server, from consent, disclosure, log, readings and schedule. */
+/** Connects consent, logging, reading, scheduling and sending for a server that has started. */
 @NullMarked
 package dev.usagetelemetry.wiring;
 
