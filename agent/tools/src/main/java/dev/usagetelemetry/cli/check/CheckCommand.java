@@ -133,7 +133,8 @@ public final class CheckCommand extends Command {
   private static String summary(
       long findings, ProfileCheck check, Map<String, List<Path>> versions) {
     if (versions.isEmpty()) {
-      return "The profile is valid. Use --classpath or --versions to check it against class files.";
+      return (findings == 0 ? "The profile is valid." : "The profile has errors.")
+          + " Use --classpath or --versions to check it against class files.";
     }
     var summary =
         "%d %s; checked %d hooks and expressions against %d %s of the server: %s"

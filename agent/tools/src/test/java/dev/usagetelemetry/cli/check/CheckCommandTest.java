@@ -85,6 +85,15 @@ class CheckCommandTest {
   }
 
   @Test
+  void does_not_call_a_profile_valid_after_it_has_listed_an_error(@TempDir Path folder)
+      throws Exception {
+    var checked = CommandRun.of("check", shop(folder, "'flag': 'shop.close()'"));
+
+    assertThat(checked.exit()).isEqualTo(1);
+    assertThat(checked.out()).contains("The profile has errors").doesNotContain("is valid");
+  }
+
+  @Test
   void skips_a_part_of_the_class_path_that_does_not_exist(@TempDir Path folder) throws Exception {
     var profile = shop(folder, "'flag': 'shop.isCrowded()'");
     var classPath = "target/no-classes" + File.pathSeparator + "target/test-classes";
