@@ -75,7 +75,6 @@ final class Backports {
     return types;
   }
 
-  /** Returns a call of the method's Java 8 replacement, or the call unchanged if there is none. */
   Handle redirect(Handle call) {
     var isStatic = call.getTag() == Opcodes.H_INVOKESTATIC;
     if (!isStatic && !Calls.isVirtual(call)) {

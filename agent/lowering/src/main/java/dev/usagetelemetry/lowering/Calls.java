@@ -45,7 +45,6 @@ final class Calls {
     return "(L" + receiver + ";" + descriptor.substring(1);
   }
 
-  /** Adds a synthetic static method to a class, and returns the generator for its body. */
   static GeneratorAdapter addStatic(ClassNode to, int access, String name, String descriptor) {
     var method =
         new MethodNode(
@@ -68,10 +67,6 @@ final class Calls {
         .findFirst();
   }
 
-  /**
-   * Replaces the target of each call and method reference in a method with the result of {@code
-   * target}.
-   */
   static void replace(MethodNode method, UnaryOperator<Handle> target) {
     for (var instruction : method.instructions) {
       if (instruction instanceof MethodInsnNode call) {

@@ -50,7 +50,6 @@ public abstract class TelemetryMojo extends AbstractMojo {
 
   abstract JarCommand command() throws MojoExecutionException;
 
-  /** Lets a goal do more after its command has succeeded. */
   void finish() {}
 
   @Override

@@ -57,10 +57,9 @@ public record CommonField(String key, FieldType type, Precision upTo) {
           new CommonField(RECEIPT, Plain.RANDOM_ID));
 
   /**
-   * Returns the fields that the agent itself provides for a profile: {@link #ALL}, the machine
-   * facts that the profile asks for, and the counting period if there are counters.
-   *
-   * @param components the profiles of libraries inside the product, which may have counters too
+   * Returns the fields that the agent itself provides for a profile, including the machine facts
+   * that it asks for. The counting period is added if the profile or one of its library {@code
+   * components} has counters.
    */
   public static List<CommonField> of(Profile profile, Collection<Profile> components) {
     var fields = new ArrayList<>(ALL);
@@ -92,10 +91,6 @@ public record CommonField(String key, FieldType type, Precision upTo) {
     return new CommonField(ENVIRONMENT + fact.key(), type, Precision.EXACT);
   }
 
-  /**
-   * Returns the keys of the agent's own fields that are too revealing for this precision, such as
-   * the Java version in a coarse message.
-   */
   static Set<String> leftOut(Precision precision) {
     return precision == Precision.EXACT
         ? Set.of()

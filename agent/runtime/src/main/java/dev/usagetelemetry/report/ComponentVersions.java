@@ -30,7 +30,6 @@ final class ComponentVersions {
 
   private static final int MAX_VERSIONS = 4;
 
-  /** The deployed copies of each product, by the product's key in the section. */
   private final Map<String, List<Reporter.Embedded>> copies = new LinkedHashMap<>();
 
   ComponentVersions(List<Reporter.Embedded> others) {

@@ -20,10 +20,6 @@ final class DeprecatedFeatures {
     return List.copyOf(inUse.values());
   }
 
-  /**
-   * Records the deprecated features that these values show to be in use, and returns those that
-   * were not known before.
-   */
   List<DeprecatedUse> newIn(Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
     var found = DeprecatedUse.in(entries, values);
     found.removeIf(use -> inUse.putIfAbsent(use.feature(), use) != null);

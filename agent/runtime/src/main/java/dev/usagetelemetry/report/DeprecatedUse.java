@@ -17,10 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeprecatedUse(String feature, String about, Deprecation deprecation) {
 
-  /**
-   * Returns the features that the profile's entries mark as deprecated and that the values show to
-   * be in use.
-   */
   static List<DeprecatedUse> in(
       Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
     var found = new ArrayList<DeprecatedUse>();
@@ -63,7 +59,6 @@ public record DeprecatedUse(String feature, String about, Deprecation deprecatio
         || (value instanceof Value.Token word && word.name().equals(token));
   }
 
-  /** Describes the deprecated feature for the log, with the profile's advice about it. */
   public String describe() {
     var meaning = about.isEmpty() ? "" : " (" + about + ")";
     return (feature + meaning + ". " + deprecation.advice()).strip();

@@ -21,10 +21,6 @@ public record Detail(Precision precision, Ids ids, String rotation, boolean hasR
     return exact.with(this::reduced);
   }
 
-  /**
-   * Returns the keys of the fields that this level of detail removes from a message, each with the
-   * reason.
-   */
   Map<String, String> removedFrom(Message exact) {
     var removed = new LinkedHashMap<String, String>();
     var unused =

@@ -164,7 +164,6 @@ public record FieldSet(Map<String, SentType> fields) {
         .filter(set -> set.name().equals(name));
   }
 
-  /** Parses a set from the text that {@link #line} writes. */
   public static FieldSet of(String line) {
     return new FieldSet(FieldSetFormat.read(line.substring(line.indexOf(TAB) + 1), TAB));
   }

@@ -65,7 +65,6 @@ final class Limits {
     return smallest == Oshi.NO_LIMIT ? 0 : smallest;
   }
 
-  /** Returns whether {@code -XX:ActiveProcessorCount} sets a positive number of processors. */
   private static boolean isCountStated() {
     try {
       return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

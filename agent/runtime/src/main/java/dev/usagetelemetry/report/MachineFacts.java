@@ -29,11 +29,11 @@ final class MachineFacts {
   }
 
   /**
-   * Reads the facts about the machine, and leaves out those that are unknown.
+   * Reads the standard facts about the machine and the optional ones in {@code asked}, leaving out
+   * those that are unknown.
    *
    * @param dataDirectories the directories whose volumes are measured; null for the working
    * directory
-   * @param asked the optional facts that the profile wants in addition
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {
     return near(dataDirectories, asked, System.getenv(), Path.of("/"));
@@ -65,10 +65,6 @@ final class MachineFacts {
     return new MessagePart.Section(facts.fields);
   }
 
-  /**
-   * Returns the keys of the profile's {@code environment} fields that {@code known} lacks, each
-   * with a general explanation.
-   */
   static Map<String, String> missingIn(MessagePart.Section known, Profile profile) {
     var unknown = new LinkedHashMap<String, String>();
     for (var field : CommonField.of(profile, List.of())) {

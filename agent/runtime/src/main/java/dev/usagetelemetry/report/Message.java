@@ -31,11 +31,6 @@ public record Message(Map<String, MessagePart> parts) {
           "persistentSubscriptions",
           "projections");
 
-  /**
-   * Sorts the parts for sending, and drops empty sections and member lists.
-   *
-   * @throws IllegalArgumentException if a key is not a camel case word of at most 40 characters
-   */
   public Message {
     var ordered = new LinkedHashMap<String, MessagePart>();
     for (var key : REFERENCE_ORDER) {

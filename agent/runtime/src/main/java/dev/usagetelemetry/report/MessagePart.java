@@ -100,10 +100,6 @@ public sealed interface MessagePart
 
   /** A count for each token (a word from the profile's fixed list), in sending order. */
   record Tally(Map<String, Long> counts) implements MessagePart {
-    /**
-     * Copies the counts, and rejects a negative count or a key that is not a valid {@link
-     * Value.Token}.
-     */
     public Tally {
       counts = frozen(counts);
       counts.keySet().forEach(StringShape.TOKEN::require);
@@ -121,14 +117,12 @@ public sealed interface MessagePart
 
     public static final int MAX_SIZE = 32;
 
-    /** Copies the counts, and rejects a negative count or a key that is not a version. */
     public VersionTally {
       counts = frozen(counts);
       counts.keySet().forEach(StringShape.VERSION::require);
       counts.values().forEach(Value.Count::new);
     }
 
-    /** Returns a tally of only the {@link #MAX_SIZE} most frequent versions. */
     VersionTally bounded() {
       var frequent = new TreeMap<String, Long>();
       counts.entrySet().stream()
@@ -146,7 +140,6 @@ public sealed interface MessagePart
 
   /** The versions of things such as plug-ins, by their names in the profile, in sending order. */
   record Versions(Map<String, Value.Version> versions) implements MessagePart {
-    /** Copies the versions, and rejects a key that is not a valid {@link Value.Token}. */
     public Versions {
       versions = frozen(versions);
       versions.keySet().forEach(StringShape.TOKEN::require);

@@ -91,7 +91,6 @@ final class Oshi {
         });
   }
 
-  /** Counts the processors in a list such as {@code 0-3,8}. */
   private static long size(String list) {
     return ParseUtil.parseHyphenatedIntList(list.strip().replace(',', ' ')).size();
   }

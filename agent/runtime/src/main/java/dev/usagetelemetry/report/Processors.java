@@ -37,7 +37,6 @@ final class Processors {
   /**
    * Returns the processor's maker from a fixed list, or {@code Other}; empty if it cannot be read.
    *
-   * @param environment the environment variables, which name the maker on Windows
    * @param architecture the system property {@code os.arch}
    */
   static Optional<String> vendor(Map<String, String> environment, String architecture) {

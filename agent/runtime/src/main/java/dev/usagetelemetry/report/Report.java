@@ -41,9 +41,8 @@ public record Report(
    * Returns a copy of this report, with its message split into what may be sent and what is
    * withheld.
    *
-   * @param fields tests whether a field may be sent, by its full key
-   * @param tokens tests whether a word from a field's fixed list may be sent, given the field's key
-   * and the word
+   * @param fields accepts the full keys that may be sent
+   * @param tokens accepts a field's key with each listed word that may be sent in that field
    */
   public Report sending(Predicate<String> fields, BiPredicate<String, String> tokens) {
     BiFunction<String, MessagePart, TokenSplit> split =

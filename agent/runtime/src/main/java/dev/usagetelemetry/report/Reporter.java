@@ -75,13 +75,12 @@ public final class Reporter {
   private volatile List<RunningVersion> inside = List.of();
 
   /**
-   * Creates a reporter for the server that a profile has recognized.
+   * Creates a reporter for one server.
    *
-   * @param newReadings returns a fresh reader of the server's objects for one report
-   * @param embedded returns the other products in this JVM, each with a fresh reader
-   * @param uptimeNanos the time since the server started, negative if unknown
+   * @param newReadings returns a fresh reader of the server's objects for each report
+   * @param embedded returns the other products in this JVM
+   * @param uptimeNanos the server's uptime; negative if unknown
    * @param clock determines when the hashed ids change
-   * @param swallowed records why a part is missing
    */
   public Reporter(
       Profile profile,
@@ -288,7 +287,6 @@ public final class Reporter {
     }
   }
 
-  /** Runs the readings, the slow readings last, and returns the results in the original order. */
   private Map<String, PartResult> collect(
       Map<String, Callable<PartResult>> all, Set<String> slow, Map<String, String> leftOut) {
     var quick = new LinkedHashMap<>(all);
@@ -335,10 +333,6 @@ public final class Reporter {
     return all;
   }
 
-  /**
-   * Returns the reader of the embedded product that adds this key to the message, or else {@code
-   * own}.
-   */
   private Readings readingsFor(String key, Readings own, List<Embedded> others) {
     return others.stream()
         .filter(

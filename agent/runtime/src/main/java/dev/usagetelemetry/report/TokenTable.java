@@ -28,9 +28,6 @@ final class TokenTable {
     return this;
   }
 
-  /**
-   * Returns the first name in this table for which one of its identifying words occurs in the text.
-   */
   Optional<String> find(String text) {
     return rows.stream().filter(row -> row.words.matcher(text).find()).map(Row::token).findFirst();
   }

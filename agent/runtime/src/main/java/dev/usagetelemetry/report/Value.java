@@ -59,7 +59,6 @@ public sealed interface Value extends MessagePart {
       return read instanceof Version version ? version : UNKNOWN;
     }
 
-    /** Rejects a text that is not a version, build tag or commit id. */
     public Version {
       StringShape.VERSION.require(text);
     }

@@ -22,11 +22,9 @@ public final class Workers implements BiPredicate<@Nullable String, Map<String, 
   public Workers() {}
 
   /**
-   * Returns whether this process counts as a service even without a port, without starting the
-   * agent. An invalid setting silently gives false.
-   *
-   * @param arguments the agent's arguments
-   * @param properties the agent's system properties, as they were in premain
+   * Returns whether this process counts as a service even without a port, by the agent's arguments
+   * and its system properties from premain. It does not start the agent, and an invalid setting
+   * silently gives false.
    */
   @Override
   public boolean test(@Nullable String arguments, Map<String, String> properties) {

@@ -38,7 +38,6 @@ record IpNetwork(InetAddress address, int prefix) {
         && networkBits(other).equals(networkBits(address));
   }
 
-  /** Returns the leading {@code prefix} bits of an address. */
   private BigInteger networkBits(InetAddress of) {
     var bytes = of.getAddress();
     return new BigInteger(1, bytes).shiftRight(bytes.length * 8 - prefix);
@@ -61,7 +60,6 @@ record IpNetwork(InetAddress address, int prefix) {
     }
   }
 
-  /** Parses up to three decimal digits; -1 for other text or a number above {@code max}. */
   private static int number(String digits, int max) {
     var number = digits.matches("[0-9]{1,3}") ? Integer.parseInt(digits) : -1;
     return number <= max ? number : -1;

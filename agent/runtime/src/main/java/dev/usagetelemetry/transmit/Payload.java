@@ -147,10 +147,6 @@ public record Payload(
     return (head + "\r\n" + json).getBytes(UTF_8);
   }
 
-  /**
-   * Returns the start of an HTTP request: the request line, {@code Host}, {@code User-Agent} and
-   * any product.
-   */
   static StringBuilder begin(String method, Endpoint endpoint, String product) {
     var head = new StringBuilder(method);
     head.append(' ').append(endpoint.pathAndQuery()).append(" HTTP/1.1\r\n");

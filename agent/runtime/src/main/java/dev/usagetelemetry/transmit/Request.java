@@ -13,7 +13,6 @@ sealed interface Request permits Payload, NoticeRequest {
   /** Returns the message format, whose protocol decides how the response is interpreted. */
   Format format();
 
-  /** Returns the id of the product's profile. */
   String product();
 
   boolean asksForNotices();

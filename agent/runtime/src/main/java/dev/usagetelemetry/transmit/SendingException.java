@@ -11,7 +11,6 @@ import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Ends an attempt to send with a failure that the agent has detected itself. */
 final class SendingException extends IOException {
 
   private static final long serialVersionUID = 1L;

@@ -48,11 +48,8 @@ public final class Transmission {
   private @Nullable Thread stuck;
 
   /**
-   * Creates a transmission that uses the JVM's trust store and proxy settings.
-   *
-   * @param variables looks up an environment variable, such as {@code https_proxy}; gives null if
-   * it is not set
-   * @param swallowed records why an attempt failed
+   * Creates a transmission that uses the JVM's trust store and proxy settings. {@code variables}
+   * looks up environment variables such as {@code https_proxy}, and gives null for an unset one.
    */
   public Transmission(UnaryOperator<@Nullable String> variables, SwallowedErrors swallowed) {
     this(
@@ -63,9 +60,6 @@ public final class Transmission {
         swallowed);
   }
 
-  /**
-   * Creates a transmission for tests. The clock turns a date in {@code Retry-After} into a delay.
-   */
   Transmission(
       Duration timeout, ProxySettings proxies, Clock clock, Tls tls, SwallowedErrors swallowed) {
     this.timeout = timeout;

@@ -12,7 +12,6 @@ final class PolicyNotes {
 
   private PolicyNotes() {}
 
-  /** Returns a log line for each problem with the organization's policy file. */
   static List<LogText> about(Policy policy, AgentContext context) throws IOException {
     var notes = new ArrayList<LogText>();
     if (context.settings().hasUntrustedPolicy()) {

@@ -39,10 +39,6 @@ public final class Reporting implements MessageSender {
     this.header = header;
   }
 
-  /**
-   * Returns the reporter, which creates the messages. A new one replaces it when a setting reduces
-   * their detail after the start.
-   */
   public Reporter reporter() throws IOException {
     return reports().reporter();
   }
@@ -121,15 +117,10 @@ public final class Reporting implements MessageSender {
     return reports().deprecatedInUse();
   }
 
-  /**
-   * Returns the hash that names the set of fields that may be sent; empty if the agent's jar is
-   * unreadable.
-   */
   String fields() {
     return reports().fields();
   }
 
-  /** Returns a new reader of the server's objects, with nothing cached. */
   Readings readings() throws IOException {
     return new ServerReaders(context, server).readings();
   }
@@ -149,10 +140,6 @@ public final class Reporting implements MessageSender {
     delivery().logNotices(log);
   }
 
-  /**
-   * Returns the notices about the server's version: advisories, newer versions and the end of
-   * support.
-   */
   public NoticeBoard notices() {
     return delivery().notices();
   }

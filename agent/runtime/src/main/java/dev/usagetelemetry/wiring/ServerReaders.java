@@ -48,7 +48,6 @@ final class ServerReaders {
         context.swallowed());
   }
 
-  /** Returns a new reader of the server's objects, with nothing cached. */
   Readings readings() throws IOException {
     return readings(context.profiles().get(server.profile()), false);
   }
