@@ -7,18 +7,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The URL that messages are sent to: {@code https}, or {@code http} if the host is literally this
- * machine. No other endpoint can be created, so that no message travels unencrypted.
+ * The URL that messages are sent to: {@code https}, or {@code http} to a loopback host, so that no
+ * message leaves the machine unencrypted.
  *
  * @param uri absolute, ASCII only, with a host and without user info or fragment
  */
 public record Endpoint(URI uri) {
 
   /**
-   * Checks the URI.
+   * Validates the URI.
    *
-   * @throws IllegalArgumentException with a message that says what is wrong and repeats nothing of
-   *     the URI, since it may hold a secret
+   * @throws IllegalArgumentException if it is invalid; the message does not quote the URI, which
+   * may hold a secret
    */
   public Endpoint {
     uri = URI.create(uri.toASCIIString());
@@ -29,9 +29,9 @@ public record Endpoint(URI uri) {
   }
 
   /**
-   * Reads an endpoint as an operator or vendor writes it.
+   * Parses an endpoint's URL.
    *
-   * @throws IllegalArgumentException as the constructor does
+   * @throws IllegalArgumentException if it is no valid endpoint
    */
   public static Endpoint of(String text) {
     try {
@@ -57,14 +57,14 @@ public record Endpoint(URI uri) {
   }
 
   /**
-   * Returns host and port for HTTP's {@code Host} header, without the zone of an IPv6 address,
-   * which means nothing to the peer.
+   * Returns the value for HTTP's {@code Host} header: the host, and the port if the URL states one.
+   * The zone of an IPv6 address is removed, since it means nothing to the peer.
    */
   public String authority() {
     return uri.getRawAuthority().replaceFirst("%[^]]*]", "]");
   }
 
-  /** Returns the host as the URL has it, an IPv6 address in its brackets. */
+  /** Returns the host, with the brackets of an IPv6 address. */
   public String hostInUrl() {
     return parts().host();
   }
@@ -81,8 +81,8 @@ public record Endpoint(URI uri) {
   }
 
   /**
-   * Returns whether the host is literally this machine. Decided from the text, because a DNS lookup
-   * would itself cause traffic, and its answer could change.
+   * Returns whether the host is localhost, 127.x.x.x or [::1]. There is no DNS lookup, which would
+   * cause traffic and whose answer could change.
    */
   public boolean isLoopback() {
     return isLoopback(hostInUrl());
@@ -138,8 +138,8 @@ public record Endpoint(URI uri) {
   }
 
   /**
-   * Returns whether a host is {@code localhost}, {@code [::1]} or a dotted quad that begins with
-   * 127. A prefix test would not do: {@code 127.evil.example} is a name.
+   * Matches loopback addresses exactly, since a prefix test would accept a name such as {@code
+   * 127.evil.example}.
    */
   private static boolean isLoopback(String host) {
     return host.equalsIgnoreCase("localhost")

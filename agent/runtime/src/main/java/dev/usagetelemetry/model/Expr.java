@@ -5,10 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression of a profile, as a syntax tree. docs/profile-reference.md explains the language,
- * and {@code ExprParser} parses it. Two packages use the tree: {@code capture} evaluates it in the
- * server's JVM, {@code check} follows it through class files. Both use a {@link Visitor}, so that
- * neither can miss a construct, and {@code OneMeaningTest} compares their results.
+ * An expression of a profile, as a syntax tree; docs/profile-reference.md explains the language.
+ * The package {@code capture} evaluates it in the server's JVM, and {@code check} follows it
+ * through class files. Both use a {@link Visitor}, so that neither can miss a construct.
  */
 public sealed interface Expr {
 
@@ -113,8 +112,8 @@ public sealed interface Expr {
   }
 
   /**
-   * Returns the direct subexpressions, in their written order. Only {@link Choice} puts its
-   * condition first.
+   * Returns the direct subexpressions in their written order, except that a {@link Choice} returns
+   * its condition first.
    */
   default List<Expr> operands() {
     return List.of();
@@ -128,7 +127,7 @@ public sealed interface Expr {
    */
   record Name(String name) implements Expr {}
 
-  /** {@code it}: the current element, in a filter or for each member of a cluster. */
+  /** {@code it}: the current element of the collection that a filter or a field iterates over. */
   record It() implements Expr {}
 
   /**
@@ -163,8 +162,9 @@ public sealed interface Expr {
   }
 
   /**
-   * {@code manifest('key')}: a main attribute in the manifest of the jar that the server came from
-   * or, if {@code of} is given, that its value's class came from.
+   * {@code manifest('key')}: a main attribute in the manifest of the server's jar.
+   *
+   * @param of an object or a class whose jar is read instead; null for the server's jar
    */
   record Manifest(@Nullable Expr of, String key) implements Expr {
     @Override
@@ -187,7 +187,7 @@ public sealed interface Expr {
     }
   }
 
-  /** An expression with exactly one operand. */
+  /** An expression that always has exactly one subexpression, such as a field access. */
   sealed interface Step extends Expr {
 
     Expr of();
@@ -241,8 +241,8 @@ public sealed interface Expr {
   record Unary(Question question, Expr of) implements Step {}
 
   /**
-   * An operator with two operands, such as {@code a + b}, {@code a = b}, {@code a and b}, {@code a
-   * in ('X', 'Y')} or {@code 'X' in a}.
+   * An operator with two operands, such as {@code a + b}, {@code a and b} or {@code a in ('X',
+   * 'Y')}.
    */
   record Binary(Expr left, Operator operator, Expr right) implements Expr {
     @Override
@@ -252,13 +252,13 @@ public sealed interface Expr {
   }
 
   /**
-   * {@code number(a, 1, 100)}: parses a text of the server as a whole number, which must be within
-   * the bounds.
+   * {@code number(a, 1, 100)}: parses a text as a whole number. The value is absent unless it is
+   * between the bounds, inclusive.
    */
   record NumberIn(Expr of, int min, int max) implements Step {
     /**
-     * The widest allowed distance between min and max in {@code number(text, min, max)}. With more
-     * possible numbers, a value could identify one installation.
+     * The largest allowed {@code max - min} in {@code number(text, min, max)}. A wider range could
+     * identify one installation.
      */
     public static final int MAX_RANGE = 1_000_000;
   }
@@ -270,7 +270,8 @@ public sealed interface Expr {
   record VersionAfter(Expr of, String name) implements Step {}
 
   /**
-   * {@code a if condition else b}; without {@code else}, it is absent if the condition is false.
+   * {@code a if condition else b}. Without {@code else}, the expression has no value if the
+   * condition is false.
    */
   record Choice(Expr value, Expr condition, @Nullable Expr otherwise) implements Expr {
     @Override
@@ -283,10 +284,10 @@ public sealed interface Expr {
   record Is(Expr of, String className) implements Step {}
 
   /**
-   * A step that a profile may not take, since it has side effects. Only the field that needs it
-   * fails, and not the whole profile.
+   * A part of an expression that is forbidden, such as reading a static member of the JDK. The
+   * profile stays valid, and only the fields that evaluate this part fail.
    *
-   * @param why the reason, in words that follow the text of the step
+   * @param why the reason, worded to follow the part's text: "is refused: ..."
    */
   record Refused(Expr step, String why) implements Expr {}
 
@@ -301,7 +302,6 @@ public sealed interface Expr {
     SIMPLENAME
   }
 
-  /** Whether a condition filters the elements, or must hold for any, all or none of them. */
   enum Quantifier {
     WHERE,
     ANY,

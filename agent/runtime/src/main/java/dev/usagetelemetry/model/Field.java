@@ -8,12 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One value of the message, as a profile declares it: its type and where it is read.
  *
- * @param kind decides which values can be sent at all
- * @param source where the value is read
  * @param about one line that tells people what the field means
- * @param span which time a number describes
+ * @param span whether a number is a current state, a count of uses or a peak
  * @param unit the unit of a number, for the documents
- * @param deprecations the deprecation marks of the whole field or of single tokens; usually none
+ * @param deprecations the marks on the whole field or on single values; usually none
  */
 public record Field(
     FieldKind kind,
@@ -45,8 +43,8 @@ public record Field(
   }
 
   /**
-   * Returns the names, such as of captured objects or counters, from those of this field's
-   * expressions that consist of nothing but a name.
+   * Returns the names among this field's expressions: {@code jobs} counts, and {@code jobs.size()}
+   * does not. A name stands for a captured object, a counter or a named expression.
    */
   public List<String> captureNames() {
     return source.expressions().stream()
@@ -70,9 +68,8 @@ public record Field(
   public record Alternatives(List<Expr> expressions) implements Source {}
 
   /**
-   * A source whose value is the token of the first condition that holds. This is a list, not a map:
-   * expressions are nested records, and hashing the first of them cost Tomcat some sixty classes
-   * (FootprintIT).
+   * A source whose value is the word of the first condition that holds. It is a list and not a map,
+   * since hashing an expression made Tomcat load some sixty classes (FootprintIT).
    */
   public record Cases(List<Case> cases) implements Source {
 
@@ -93,7 +90,6 @@ public record Field(
    */
   public record Vocabulary(Map<String, String> tokens, @Nullable String otherwise) {
 
-    /** Returns every token that this vocabulary can produce, including the fallback. */
     public Set<String> all() {
       var all = new java.util.TreeSet<>(tokens.values());
       if (otherwise != null) {
@@ -104,8 +100,8 @@ public record Field(
   }
 
   /**
-   * The states of a node or member that all profiles share. EventStoreDB's names come first, then
-   * those of other products.
+   * The only words that any profile may use for the state of a cluster's node. EventStoreDB's names
+   * come first.
    */
   public static final List<String> STATES =
       List.of(

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Declares the types that a profile can give a field. To add one, add its record here and its key
- * in {@code profile.FieldReader}: the compiler then names each place that has to read, gate, round,
- * write and describe it.
+ * The types that a profile can give a field. To add one, add its record here and its key in {@code
+ * profile.FieldReader}; the compiler then finds each place that must handle it.
  */
 public sealed interface FieldKind {
 
@@ -22,9 +21,9 @@ public sealed interface FieldKind {
   FieldType sentAs(Span span);
 
   /**
-   * Returns whether this kind of field could encode a text of the server, so that its value must
-   * not be computed from one. False for a flag and a token, which have few possible values, and for
-   * an id, which is sent as a pseudonym.
+   * Returns whether a value of this kind could encode a text of the server, such as a host name,
+   * and so must not be computed from one. False for a flag, a single listed word and a
+   * pseudonymized id.
    */
   default boolean canRevealText() {
     return true;
@@ -33,8 +32,8 @@ public sealed interface FieldKind {
   <R> R accept(Visitor<R> visitor);
 
   /**
-   * Has one method for each kind of field, so that the compiler finds a kind that is not handled.
-   * Java 17 cannot check that for a chain of {@code instanceof}.
+   * Has one method for each kind of field, so that the compiler finds an unhandled kind, which Java
+   * 17 cannot do for {@code instanceof}.
    */
   interface Visitor<R> {
     R whole(Whole kind);
@@ -65,8 +64,8 @@ public sealed interface FieldKind {
   }
 
   /**
-   * The expressions that read one value, such as an id or a version, from each element of a
-   * collection, and the profile key that declares them.
+   * The expressions that read one value from each element of a collection, with their key in the
+   * profile, such as {@code id}.
    */
   record ElementValue(String key, List<Expr> expressions) {}
 
@@ -152,7 +151,9 @@ public sealed interface FieldKind {
   }
 
   /**
-   * An id of the server, sent as a pseudonym; if {@code zeroWhenAbsent}, all zeros while unknown.
+   * A field that sends an id as a pseudonym.
+   *
+   * @param zeroWhenAbsent whether an unknown id is sent as all zeros instead of being left out
    */
   record Id(boolean zeroWhenAbsent) implements FieldKind {
     @Override
@@ -199,7 +200,10 @@ public sealed interface FieldKind {
     }
   }
 
-  /** The number of elements for each token (a word from the profile's fixed list). */
+  /**
+   * A field that sends a count for each token (a word from the profile's fixed list): of a
+   * collection's elements, or of counted calls.
+   */
   record Tally(Vocabulary vocabulary) implements OfElements {
     @Override
     public String key() {
@@ -246,10 +250,10 @@ public sealed interface FieldKind {
   }
 
   /**
-   * A field that sends a version for each element of a collection, such as plug-ins, under the
-   * token (fixed word) for the element's name.
+   * A field that sends a version for each element of a collection, such as plug-ins, under a listed
+   * word for the element's name.
    *
-   * @param packages the package URLs for each token that is a {@link Library}
+   * @param packages the package URLs for each word that is a {@link Library}
    */
   record Versions(
       List<Expr> name,
@@ -278,7 +282,10 @@ public sealed interface FieldKind {
     }
   }
 
-  /** The members of a cluster: each member's id with its state. */
+  /**
+   * A field that sends the state of each member of a cluster, under the pseudonym of the member's
+   * id.
+   */
   record Members(List<Expr> id, Source state, Vocabulary vocabulary) implements OfElements {
     @Override
     public String key() {

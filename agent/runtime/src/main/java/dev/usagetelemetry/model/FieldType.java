@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The values that a field of a message can have. The JSON schema, the name of a set of fields and
- * the descriptions in the documents are each derived from this type, and not from each other.
+ * The type of a field in a message. The JSON schema, the hash that names a set of fields, and the
+ * documents are all derived from it.
  */
 public sealed interface FieldType {
 
-  /**
-   * The field types for which a profile lists no tokens (the fixed words that a field may send).
-   */
+  /** The field types for which a profile lists no allowed words. */
   enum Plain implements FieldType {
     WHOLE,
     COUNT,
@@ -25,7 +23,7 @@ public sealed interface FieldType {
     VERSION,
     PSEUDONYM,
     TIME_SPAN,
-    /** A token for a processor's architecture; the list grows with the architectures. */
+    /** The name of a processor architecture, such as {@code X64}. The list of names may grow. */
     ARCHITECTURE,
     /** The version of each library inside the server that has its own profile, by profile id. */
     COMPONENTS,
@@ -38,18 +36,18 @@ public sealed interface FieldType {
     }
   }
 
-  /** The field types that have a fixed list of tokens (the words that they may send). */
+  /** The field types for which a profile lists the allowed words. */
   enum Listing {
     /** The value is one word from the profile's fixed list. */
     TOKEN,
-    /** The value has a count for each token (a word from the profile's fixed list). */
+    /** The value has a count for each word from the profile's fixed list. */
     TALLY,
     /**
-     * The value says for each token (a word from the profile's fixed list) how often it was used
-     * since the previous message.
+     * The value says for each word from the profile's fixed list how often it was used since the
+     * previous message.
      */
     USE_TALLY,
-    /** The value has a version for each token (a word from the profile's fixed list). */
+    /** The value has a version for each word from the profile's fixed list. */
     VERSIONS,
     /**
      * The value maps the pseudonym of each member of a cluster to its state, a word from the
@@ -58,8 +56,8 @@ public sealed interface FieldType {
     MEMBERS;
 
     /**
-     * Returns whether the value is a JSON object whose keys are the profile's listed words, so that
-     * a missing key means that the server has no such thing.
+     * Returns whether the value is a JSON object whose keys are words from the profile's fixed
+     * list.
      */
     public boolean hasTokensAsKeys() {
       return switch (this) {
@@ -95,10 +93,7 @@ public sealed interface FieldType {
     }
   }
 
-  /**
-   * Applies the function that matches this type. If each function uses an exhaustive {@code
-   * switch}, no type can be missed.
-   */
+  /** Applies the one function that matches this type, as an exhaustive switch would. */
   <R> R match(Function<Plain, R> plain, Function<Listed, R> listed, Function<Foreign, R> foreign);
 
   static FieldType of(Field field) {

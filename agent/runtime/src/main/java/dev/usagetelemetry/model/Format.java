@@ -19,9 +19,9 @@ public enum Format {
   }
 
   /**
-   * Returns whether a retry may succeed after this HTTP status. OpenTelemetry allows a retry only
-   * after four statuses. A backend that honors {@code Idempotency-Key} answers 409 while it is
-   * still processing an earlier attempt, which may yet fail.
+   * Returns whether to retry after this HTTP status. OpenTelemetry allows only four statuses. A
+   * backend that honors {@code Idempotency-Key} answers 409 while an earlier attempt, which may yet
+   * fail, is in progress.
    */
   public boolean isRetryable(int status) {
     return this == OTLP

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An HTTP header field that an endpoint requires, such as {@code Authorization}. Its value is a
- * secret: it goes to the endpoint and nowhere else.
+ * An HTTP header that an endpoint requires, such as {@code Authorization}. Its value is a secret,
+ * for the endpoint alone.
  */
 public record HeaderField(String name, String value) {
 
@@ -17,12 +17,11 @@ public record HeaderField(String name, String value) {
   public static final String PRODUCT = "Usage-Telemetry-Product";
 
   /**
-   * The header field with the service label that a policy asks for. The setting {@code headers}
-   * cannot set it.
+   * The HTTP header that carries the name of the service, if an organization's policy asks for it.
    */
   public static final String SERVICE = "Usage-Telemetry-Service";
 
-  /** Fields that only the agent may set, since they control the request. */
+  /** The HTTP headers that an operator may not configure, since they control the request. */
   private static final List<String> RESERVED_NAMES =
       List.of(
           "host",
@@ -53,10 +52,10 @@ public record HeaderField(String name, String value) {
   }
 
   /**
-   * Reads {@code NAME=VALUE,NAME=VALUE} with {@code %20} for a blank and {@code %2C} for a comma,
-   * the format of {@code OTEL_EXPORTER_OTLP_HEADERS}, which log engines show in their guides.
+   * Parses HTTP headers in the format of {@code OTEL_EXPORTER_OTLP_HEADERS}, which log services
+   * show in their guides: {@code NAME=VALUE,NAME=VALUE} with percent-encoded values.
    *
-   * @throws IllegalArgumentException with words that follow the setting's name, and no value
+   * @throws IllegalArgumentException if the text is invalid; the message quotes no value
    */
   public static List<HeaderField> parse(String text) {
     var fields = new ArrayList<HeaderField>();

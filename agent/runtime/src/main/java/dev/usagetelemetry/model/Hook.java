@@ -4,21 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a method of a server where the agent captures an object or counts a call, and what
- * that event means.
+ * A place in a server's method where the agent captures an object or counts a call.
  *
  * @param profile the id of the profile that declares the hook
  * @param className the fully qualified name of the class that declares the method
  * @param method the method's name, {@code <init>} for a constructor
- * @param parameters the parameter part of the descriptor, {@code (Ljava/lang/String;I)}, or empty
- *     if any parameters match
- * @param condition what must hold for the hook to fire; null if there is no condition
- * @param requiredSlot the slot of another hook of this profile that must have fired before; empty
- *     if there is none
- * @param slot the name under which the object or the count is kept: the capture's name in the
- *     profile
- * @param effect what the hook does to its slot
- * @param meaning what the event says about the server
+ * @param parameters the parameter part of the descriptor, {@code (Ljava/lang/String;I)}; empty to
+ * match any
+ * @param condition what must hold for the hook to fire; null if nothing
+ * @param requiredSlot the slot of a hook that must have fired before; empty if none
+ * @param slot the name under which the object or the count is kept
+ * @param meaning what the call says about the server, such as that it has started
  * @param label the word under which a counter counts this place; usually empty
  * @param texts the texts of the captured value that a counter counts separately; usually empty
  */
@@ -97,8 +93,8 @@ public record Hook(
    * field of one of these.
    *
    * @param argument 1 for the first, or {@link #THIS}, or {@link #RETURN}
-   * @param fields the path of fields to read from there when the hook fires, such as {@code
-   *     options.workers}; empty for the value itself
+   * @param fields the path of fields from there, such as {@code options.workers}; empty for the
+   * value itself
    */
   public record Taken(int argument, String fields) {
     public static final int THIS = 0;
@@ -115,8 +111,7 @@ public record Hook(
     }
 
     /**
-     * Returns whether the path of fields ends in {@code class}, so that the hook takes the value's
-     * class. No real field can have that name.
+     * Returns whether the path of fields ends in {@code class}, which selects the value's class.
      */
     public boolean isClass() {
       return ("." + fields).endsWith(CLASS);
@@ -140,17 +135,13 @@ public record Hook(
     return effect == Effect.COUNT || effect == Effect.ADD;
   }
 
-  /**
-   * Returns whether this hook captures the configuration of an application, as opposed to dropping
-   * it.
-   */
   public boolean capturesConfiguration() {
     return meaning == Meaning.CONFIGURATION && effect == Effect.KEEP_ALL;
   }
 
   /**
-   * Returns whether this hook needs {@link #valueToCapture}. A counter does only if it adds that
-   * value or counts by it.
+   * Returns whether this hook reads {@link #valueToCapture} when it fires. False only for a counter
+   * that neither adds that value nor counts by its text.
    */
   public boolean takesValue() {
     return !counts() || effect == Effect.ADD || !texts.isEmpty();
@@ -177,11 +168,8 @@ public record Hook(
         listed);
   }
 
-  /**
-   * Returns whether this very instance is in a list. Compares by identity, since the first {@code
-   * equals} of a record loads 40 classes.
-   */
-  @SuppressWarnings("ReferenceEquality") // A record's equals() would load 40 classes.
+  /** Returns whether this very instance is in a list. */
+  @SuppressWarnings("ReferenceEquality") // The first equals() of a record loads 40 classes.
   public boolean isIn(List<Hook> hooks) {
     for (var hook : hooks) {
       if (hook == this) {

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Host and port of a URL. Java's {@link URI} finds no host if the name has an underscore, which is
- * common in container networks: {@code squid_proxy}. This class does.
+ * The host and port of a URL, even if the host has an underscore, such as {@code squid_proxy} in a
+ * container network. {@link URI} finds no host then.
  *
  * @param host as the URL has it, an IPv6 address in brackets
  * @param port -1 if the URL has none
@@ -37,8 +37,8 @@ public record HostAndPort(String host, int port, @Nullable String userInfo) {
   }
 
   /**
-   * Parses a URL's authority whose host has an underscore. Returns null for any other, which {@link
-   * URI} has already rejected.
+   * Parses a URL's authority whose host has an underscore, which {@link URI} cannot. Returns null
+   * for any other authority.
    */
   private static @Nullable HostAndPort withUnderscore(String authority) {
     Matcher parts =

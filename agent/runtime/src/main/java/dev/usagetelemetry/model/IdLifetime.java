@@ -6,14 +6,11 @@ package dev.usagetelemetry.model;
  */
 public enum IdLifetime {
   /**
-   * The pseudonym key is so short that it is probably a name. Whoever guesses it can test guesses
-   * of the real ids behind the pseudonyms.
+   * The secret key for pseudonyms is so short that it is probably a name. Whoever guesses it can
+   * test guesses of the real ids.
    */
   SHORT_KEY("has fewer than 16 bytes"),
-  /**
-   * The pseudonym key looks random, but is a UUID made from a name, and so as easy to guess as that
-   * name.
-   */
+  /** The key for pseudonyms is a name-based UUID, and so as easy to guess as that name. */
   KEY_FROM_A_NAME("is a UUID that was made from a name"),
   /** Many clusters have copied the pseudonym key, so everybody knows it. */
   PUBLIC_KEY("is a well-known one"),
@@ -28,14 +25,14 @@ public enum IdLifetime {
     this.flaw = flaw;
   }
 
-  /** Returns whether the server has a pseudonym key that the agent refuses as too easy to guess. */
+  /** Returns whether the secret key for pseudonyms exists but is refused as too easy to guess. */
   public boolean refusesKey() {
     return !flaw.isEmpty();
   }
 
   /**
-   * Returns, for the log, why the key is refused and what follows from that. It never shows the
-   * key.
+   * Returns, for the log, why the key for pseudonyms is refused and what follows from that.
+   * Meaningful only if {@link #refusesKey}.
    */
   public String refusal() {
     return flaw

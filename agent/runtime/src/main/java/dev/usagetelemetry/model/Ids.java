@@ -5,13 +5,13 @@ package dev.usagetelemetry.model;
  */
 public enum Ids {
   /**
-   * Ids stay the same for up to 90 days, and on all nodes, if the cluster has a usable secret to
-   * derive them from.
+   * Ids stay the same for up to 90 days, and all nodes of a cluster compute the same ids, provided
+   * that the cluster has a usable secret key.
    */
   PERIOD,
   /** Ids last for one run of the process. Each node uses different ids. */
   PROCESS,
-  /** Messages have no ids and no {@code gossip}, which is a list of ids. */
+  /** Messages have no ids, and no list of a cluster's members ({@code gossip}). */
   NONE;
 
   public Ids limitedTo(Ids limit) {

@@ -18,11 +18,10 @@ public interface JvmClasses {
 
   /**
    * Finds the loaded class of this name that a loader sees: the loader or an ancestor has defined
-   * it, or another loader has passed it on, as in JBoss Modules and Equinox. Never loads a class,
-   * and never finds a class of the agent or of another application.
+   * it, or another loader has passed it on, as in JBoss Modules and Equinox. Never loads a class.
    *
    * @param among the loaded classes
-   * @return null if the loader has not seen such a class
+   * @return null if there is no such class
    */
   default @Nullable Class<?> find(Class<?>[] among, String name, @Nullable ClassLoader loader) {
     for (var at = loader; at != null; at = at.getParent()) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A library whose version is in a message. The profile names its packages, so that advisories apply
- * to it as to a component.
+ * A library whose version is in a message, and whose packages the profile names so that advisories
+ * can be matched.
  *
- * @param key where the version is in a message: {@code configuration.springVersion} for a field,
- *     {@code libraries.Log4j} for a name in a list
- * @param name the name for people, such as {@code Spring} or {@code Log4j}
+ * @param key where the version is in a message, such as {@code configuration.springVersion} or
+ * {@code libraries.Log4j}
+ * @param name the name for people, such as {@code Spring}
  * @param packages its package URLs
  */
 public record Library(String key, String name, List<String> packages) {

@@ -12,6 +12,6 @@ public sealed interface LogDeclaration {
    */
   record Framework(String name, String relocatedPackage) implements LogDeclaration {}
 
-  /** A logger object that the server itself provides, with a method {@code info(String)}. */
+  /** A logger object of the server, with a method {@code info(String)}. */
   record Logger(Expr path) implements LogDeclaration {}
 }

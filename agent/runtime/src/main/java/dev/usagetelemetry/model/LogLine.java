@@ -1,10 +1,9 @@
 package dev.usagetelemetry.model;
 
 /**
- * The lines that the agent prints, besides the block of {@code consent.Disclosure} and the lines of
- * {@code entry.SteppingAside}, which cannot see this class. Operators search their logs for these
- * words, so they never change. {@code LogTableTest} explains each line, and writes the tables of
- * docs/log.md.
+ * The lines that the agent prints, except those of {@code consent.Disclosure} and of {@code
+ * entry.SteppingAside}, which cannot see this class. Operators search their logs for these words,
+ * so they never change. {@code LogTableTest} writes the tables of docs/log.md from them.
  */
 public enum LogLine {
   SHORT_DISCLOSURE(Form.PLAIN, "Usage telemetry about {PRODUCT}: {STATE}; see {PAGE}"),
@@ -138,8 +137,8 @@ public enum LogLine {
   }
 
   /**
-   * Fills this line with the class name of a failure, but not with its message, which may hold a
-   * path or a name.
+   * Fills this line with the simple class name of a failure. Its message is left out, since it may
+   * hold a path or a name.
    */
   public LogText withKindOf(Throwable failure) {
     return with(failure.getClass().getSimpleName());

@@ -28,7 +28,7 @@ public final class LogText {
     return new LogText(prefix, body, suffix + more);
   }
 
-  /** Prints this line on {@code System.err}. Used while the server's log is not available yet. */
+  /** Prints this line on {@code System.err}, for when the server's log is not available. */
   public void print() {
     System.err.println(this);
   }

@@ -6,20 +6,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organization's rules for all its machines, from its policy file. They outrank every product
- * and operator.
+ * An organization's rules for all its machines, from its policy file. No setting of a product or an
+ * operator can loosen them.
  *
- * @param mode what the agent may do at all
  * @param endpointOrNull the organization's own collector, with {@link Mode#REDIRECT}
  * @param format the format in which that collector gets the messages
  * @param products with {@link Mode#ALLOW}, the ids of the profiles that may send; empty for all
  * @param endpoints with {@link Mode#ALLOW}, where they may send; empty for anywhere
  * @param sections with {@link Mode#ALLOW}, the sections of a message that may be sent; empty for
- *     all
+ * all
  * @param optsIn whether the organization opts in for its operators if a product asks for consent
- * @param headers the header fields that the organization's own collector asks for
- * @param serviceFrom the environment variable that holds the service label for that collector;
- *     empty if none
+ * @param headers the HTTP headers for the organization's collector
+ * @param serviceFrom the environment variable that holds the service's name for that collector;
+ * empty if none
  */
 public record Policy(
     Mode mode,
@@ -32,10 +31,7 @@ public record Policy(
     List<HeaderField> headers,
     String serviceFrom) {
 
-  /**
-   * What a policy lets the agent do. The constants are ordered from the strictest to the most
-   * lenient.
-   */
+  /** What an organization's policy lets the agent do. */
   public enum Mode {
     /** The agent does nothing at all, and says nothing. */
     OFF,
@@ -43,7 +39,10 @@ public record Policy(
     LOG_ONLY,
     /** Messages go to the organization's own collector and nowhere else. */
     REDIRECT,
-    /** Only listed products and sections may be sent, to listed endpoints; the rest is logged. */
+    /**
+     * The policy may list the products, message sections and endpoints that are allowed. An empty
+     * list allows all.
+     */
     ALLOW,
     /** Every product needs consent before it sends. */
     OPT_IN
@@ -71,16 +70,16 @@ public record Policy(
   }
 
   /**
-   * Returns whether this policy does more than restrict: it redirects messages to the
-   * organization's collector, or opts in for its operators.
+   * Returns whether this policy does more than restrict: it redirects messages, or opts in for the
+   * operators.
    */
   public boolean grants() {
     return mode == Mode.REDIRECT || optsIn;
   }
 
   /**
-   * Returns this policy with its restrictions only, without an opt-in or a redirection. A
-   * redirection becomes log-only, since it forbids the vendor's endpoint.
+   * Returns this policy without its opt-in or redirection. A redirection becomes log-only, since it
+   * forbids the vendor's endpoint.
    */
   public Policy restrictions() {
     return mode == Mode.REDIRECT
@@ -88,14 +87,10 @@ public record Policy(
         : new Policy(mode, null, format, products, endpoints, sections, false, List.of(), "");
   }
 
-  /**
-   * Returns whether every product needs explicit consent, even if its vendor does not require it.
-   */
   public boolean requiresOptIn() {
     return mode == Mode.OPT_IN;
   }
 
-  /** Returns the organization's own collector if this policy redirects the messages there. */
   public Optional<Endpoint> endpoint() {
     return mode == Mode.REDIRECT ? Optional.ofNullable(endpointOrNull) : Optional.empty();
   }
@@ -104,7 +99,7 @@ public record Policy(
    * Returns whether this policy lets a product send to the endpoint from its own settings. False if
    * the policy is off, only logs, or redirects.
    *
-   * @param endpoint empty if none is set, in which case nothing is sent anyway
+   * @param endpoint empty if none is set, which matches no listed endpoint
    */
   public boolean allowsSending(String profile, Optional<Endpoint> endpoint) {
     if (mode == Mode.OPT_IN) {
@@ -125,10 +120,7 @@ public record Policy(
     return endpoints.isEmpty();
   }
 
-  /**
-   * Returns whether a list has a name, ignoring case, since no two products or sections differ only
-   * in case.
-   */
+  /** Returns whether a set has a name, ignoring case. */
   private static boolean lists(Set<String> items, String name) {
     for (var item : items) {
       if (item.equalsIgnoreCase(name)) {
@@ -139,8 +131,8 @@ public record Policy(
   }
 
   /**
-   * Combines two policies that were both found. Equal policies stay as they are. If they differ,
-   * nobody can know which is meant, so the result is off if either is off, and otherwise log-only.
+   * Combines two policies. If they differ, nobody can know which is meant, so the result is off if
+   * either is off, and otherwise log-only.
    */
   public Policy and(Policy other) {
     return equals(other)

@@ -10,23 +10,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Describes one server product. It is also the allow-list: the agent cannot send data of the server
- * that is not in {@link #message}.
+ * Describes one server product. The agent cannot send data of the server that is not declared in
+ * {@link #message}.
  *
- * @param header the part of the profile that is needed while the server starts
  * @param packages the package URLs whose advisories apply to the product
- * @param hooks where objects are captured
- * @param lets named intermediate values, each a list of alternative expressions, and each after
- *     those that it uses
+ * @param lets named expressions, each a list of alternatives, in dependency order
  * @param pseudonymKey reads the cluster's own random id; empty if it has none
- * @param dataDirectory reads the directories whose volumes are measured; empty if there is none
- * @param facts what {@code environment} has besides the facts of every message
- * @param leaders how many nodes lead an installation; empty if its nodes are peers
- * @param optOut the condition that holds if the product's own telemetry switch opts out; empty if
- *     it has none
+ * @param dataDirectory reads the directories whose volumes are measured; may be empty
+ * @param facts the optional facts about the machine to send
+ * @param leaders how many nodes lead a cluster; empty if its nodes are peers
+ * @param optOut tests whether the product's own telemetry switch opts out; empty if it has none
  * @param sandbox when the product forbids agents; usually empty
  * @param slow the keys of the message whose reading may query a database
- * @param purposes why fields are collected, by the key of the field or of its section
+ * @param purposes why fields are collected, by the key of the field or its section
  * @param message the values to read, in the order of the profile
  */
 public record Profile(
@@ -45,17 +41,14 @@ public record Profile(
     Map<String, Entry> message) {
 
   /**
-   * The kind of a profile's product, which decides who reports if several run in one JVM. Highest
-   * first: a product is made with frameworks, runs in a container, and has components.
+   * The kind of a profile's product, from the highest rank to the lowest. If several products run
+   * in one JVM, the highest normally reports.
    */
   public enum Rank {
     PRODUCT,
     FRAMEWORK,
     CONTAINER,
-    /**
-     * A JVM that listens on a port and that no other profile recognizes. It reports only if a
-     * setting turns that on.
-     */
+    /** A server that has no profile of its own. It reports only if a setting turns that on. */
     UNKNOWN,
     COMPONENT
   }
@@ -70,11 +63,11 @@ public record Profile(
   }
 
   /**
-   * Identifies versions of a product that deny agents their thread, files and connections. There
-   * the agent does nothing at all, and the command line does not attach to the JVM.
+   * Identifies versions of a product whose sandbox denies agents threads, files and connections, so
+   * that the agent stays off.
    *
    * @param property a system property that only those versions set
-   * @param reason why the agent stays off, for people
+   * @param reason the explanation that is shown to the operator
    */
   public record Sandbox(String property, String reason) {}
 
@@ -90,7 +83,6 @@ public record Profile(
    * fields.
    */
   public sealed interface Entry permits Section, Field {
-    /** Returns the fields of a section or, for a field, just that field. */
     default Collection<Field> all() {
       return this instanceof Section section ? section.fields().values() : List.of((Field) this);
     }
@@ -99,9 +91,9 @@ public record Profile(
   public record Section(Map<String, Field> fields) implements Entry {}
 
   /**
-   * Returns the purpose of a field; empty if the profile does not give one.
+   * Returns why a field is collected; empty if the profile gives no purpose for it or its section.
    *
-   * @param field the field with its section, such as {@code cluster.nodeState}
+   * @param field such as {@code cluster.nodeState}
    */
   public String purposeOf(String field) {
     var dot = field.indexOf('.');
@@ -110,9 +102,8 @@ public record Profile(
   }
 
   /**
-   * Returns the fields and sections that this profile, of a component (a library), adds to the
-   * message of the server that it runs in. Keys that the server's message already has are left out,
-   * and so are {@code version} and {@code tag}, which go under {@code components}.
+   * Returns the fields and sections that this profile of a library adds to its server's message.
+   * Keys that the server already has are left out, and so are {@code version} and {@code tag}.
    */
   public Map<String, Entry> additionsTo(Profile server) {
     var additions = new LinkedHashMap<>(message);
@@ -159,11 +150,9 @@ public record Profile(
   }
 
   /**
-   * Returns a copy of this profile that falls back to the given version if the server states none,
-   * as with many application jars. Returns this profile if no version is given or its rank is not
-   * {@code PRODUCT}, since frameworks and containers have their own version.
-   *
-   * @param version the setting {@code version}
+   * Returns a profile that reports the given version if the server states none. Returns this
+   * profile if no version is given, or its rank is not {@code PRODUCT}: frameworks and containers
+   * have their own version.
    */
   public Profile withVersion(Optional<String> version) {
     if (version.isEmpty() || rank() != Rank.PRODUCT) {

@@ -31,10 +31,7 @@ public final class PseudonymKeys {
 
   private PseudonymKeys() {}
 
-  /**
-   * Classifies a value of a profile's {@code pseudonymKey} as usable, absent (null) or too easy to
-   * guess.
-   */
+  /** Classifies a secret key for pseudonyms as usable, absent (null) or too easy to guess. */
   public static IdLifetime lifetimeWith(@Nullable String key) {
     if (key == null) {
       return IdLifetime.KEY_ABSENT;
@@ -56,8 +53,8 @@ public final class PseudonymKeys {
   }
 
   /**
-   * Removes all name-based UUIDs from a key, so that the rest can be measured. A key may wrap its
-   * UUID in other text, as {@code urn:uuid:} does.
+   * Removes all name-based UUIDs from a key, to measure what remains. A key may wrap its UUID in
+   * other text, such as {@code urn:uuid:}.
    */
   private static String withoutNameBasedUuids(String key) {
     var rest = new StringBuilder();

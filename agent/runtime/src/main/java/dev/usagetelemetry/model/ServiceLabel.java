@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public record ServiceLabel(String text) {
   /**
-   * The pattern of a label. It allows no character that has a special meaning in an HTTP header, a
+   * The pattern of a service's name, narrow enough that the name is harmless in an HTTP header, a
    * log, an HTML page or a spreadsheet.
    */
   private static final String SHAPE = "[A-Za-z0-9][A-Za-z0-9._:/-]{0,63}";

@@ -3,8 +3,8 @@ package dev.usagetelemetry.model;
 import java.util.regex.Pattern;
 
 /**
- * The formats that a string in a message can have. The agent cannot send a text with any other
- * format, which keeps names, addresses, paths and free text out of messages.
+ * The only formats that a string in a message can have, which keeps names, addresses, paths and
+ * free text out of messages.
  */
 public enum StringShape {
   KEY("[a-z][A-Za-z0-9]{0,39}"),
@@ -19,10 +19,9 @@ public enum StringShape {
   TIME_SPAN("(?:[1-9][0-9]{0,7}\\.)?(?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](?:\\.[0-9]{7})?"),
 
   /**
-   * A dotted version, a build tag, the number of a release or a commit id: {@code 23.10.0.0},
-   * {@code 10.1.0-M5}, {@code 26.0.0.Final}, {@code 17.0.15+6}, {@code oss-v23.6.0-91-g2091bb932},
-   * {@code 483} (Trino counts its releases), {@code 2091bb932}. Its words are from a closed list;
-   * {@code VersionText} cuts off all others.
+   * A dotted version, a build tag, a release number or a commit id: {@code 10.1.0-M5}, {@code
+   * oss-v23.6.0-91-g2091bb932}, {@code 483} (Trino), {@code 2091bb932}. Its words are from a closed
+   * list.
    */
   VERSION(
       "(?=.{1,64}$)(?:"
@@ -57,8 +56,8 @@ public enum StringShape {
   private static final String RELEASE = "[1-9][0-9]{2,3}";
 
   /**
-   * The pattern of a commit id. It must contain a letter, since a plain number of this length may
-   * be anything. Kafka uses 16 digits.
+   * The pattern of a hexadecimal commit id. It must contain a letter, since a plain number may be
+   * anything. Kafka's ids have 16 characters.
    */
   private static final String COMMIT =
       "(?=[0-9]*[a-f])(?:[0-9a-f]{7,12}|[0-9a-f]{16}|[0-9a-f]{40})";
@@ -79,8 +78,7 @@ public enum StringShape {
   }
 
   /**
-   * Returns whether a text has any of the formats of a message's values. The format of keys is not
-   * among them.
+   * Returns whether a text has the format of any value in a message, which excludes {@link #KEY}.
    */
   public static boolean fitsAnyValue(String text) {
     return TOKEN.fits(text) || UUID.fits(text) || TIME_SPAN.fits(text) || VERSION.fits(text);
@@ -89,8 +87,8 @@ public enum StringShape {
   /**
    * Returns the text if it has this format.
    *
-   * @throws IllegalArgumentException if not; its message does not repeat the text, which may be the
-   *     very name that must not be sent
+   * @throws IllegalArgumentException if not; its message does not quote the text, which may be
+   * private
    */
   public String require(String text) {
     if (!fits(text)) {

@@ -4,21 +4,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the version that a text begins with. The known parts of a version stay: numbers, {@code
- * SNAPSHOT}, {@code RC1}, a build number, a commit. The rest may name a company or a person and is
- * cut: {@code 1.2.3-SNAPSHOT-johndoe} is {@code 1.2.3-SNAPSHOT}, {@code 1.2.3-acme-internal} is
- * {@code 1.2.3}, and so is {@code 1.2.3 (built by alice)}.
+ * Finds the version that a text begins with. Numbers and known suffixes stay, and the rest is cut,
+ * since it may name a company or a person: {@code 1.2.3-SNAPSHOT-johndoe} becomes {@code
+ * 1.2.3-SNAPSHOT}, and {@code 1.2.3 (built by alice)} becomes {@code 1.2.3}.
  */
 public final class VersionText {
 
   /**
-   * The suffix for a version that differs from the official release with the same numbers, such as
-   * a development or a distributor's build. It names nobody, and no collector orders such a version
-   * among the releases.
+   * The suffix that marks a version as no official release, such as a development or a
+   * distributor's build. A version with it is never matched against advisories.
    */
   public static final String BUILD = "+build";
 
-  /** A longer text is not a version, whatever it begins with. */
+  /** The most characters of a word in which a version is looked for. */
   private static final int MAX_LENGTH = 200;
 
   private static final String MORE = "(?=[-+_]|\\.[A-Za-z]|$)";
@@ -41,21 +39,24 @@ public final class VersionText {
 
   private VersionText() {}
 
-  /** Returns the version, build tag or commit id; empty if the text does not begin with one. */
+  /**
+   * Returns the version, build tag or commit id that a text begins with; empty if there is none. If
+   * a remark follows, only a dotted version that cannot be an IP address is accepted.
+   */
   public static Optional<String> find(String text) {
     var stripped = text.strip();
     var remark = REMARK.matcher(stripped);
     if (!remark.find()) {
       return inWord(stripped);
     }
-    // If more text follows the first word, accept only a dotted version that is no IP address:
-    // sentences also begin with plain numbers, and the lines of a table with addresses.
+    // More text follows the first word, so accept only a dotted version that cannot be an IP
+    // address: a sentence may begin with a plain number, and a table row with an address.
     return inWord(stripped.substring(0, remark.start())).filter(VersionText::isCertain);
   }
 
   /**
-   * Finds the version after a product's name, as in {@code Apache Tomcat/10.1.48}. The profile does
-   * not vouch that the text is a version, so a plain number or a possible IP address is rejected.
+   * Returns the version after a product's name, as in {@code Apache Tomcat/10.1.48}. Empty unless
+   * the text begins with the name, followed by a dotted version that cannot be an IP address.
    */
   public static Optional<String> after(String name, String text) {
     var stripped = text.strip();

@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Advice(
     PlacedVersion version, int fixed, int added, boolean mayBePublic, @Nullable Nearer nearer) {
 
-  /**
-   * A smaller update that fixes as much but has worse support, for a team that cannot change its
-   * release line at once.
-   */
+  /** A smaller update that fixes as many advisories, but whose release line has worse support. */
   record Nearer(PlacedVersion version, Support support) {}
 
   /**
@@ -33,16 +30,15 @@ public record Advice(
   private record Candidate(Advice advice, List<Integer> flaws, Support support) {}
 
   /**
-   * Limits the work, since each candidate version is checked against all advisory ranges. Real
-   * responses name a few hundred versions at most.
+   * Limits the versions that are checked against all advisories. Real responses name a few hundred
+   * at most.
    */
   private static final int MAX_CANDIDATES = 1_000;
 
   /**
-   * Chooses the later version to update to, among those that fix at least one advisory. In this
-   * order, it prefers a version that the public can get, one with fewer and less severe advisories,
-   * one whose advisories are all known, one that is no preview, one with better support, and the
-   * nearest.
+   * Chooses the version to update to, among the later ones that fix at least one advisory. It
+   * prefers, in this order: public availability, fewest advisories (the most severe first),
+   * complete advisory data, no preview, better support, the smallest update.
    *
    * @param own the advisories of the running version
    * @return null if no version is known to fix any of them
@@ -108,8 +104,8 @@ public record Advice(
   }
 
   /**
-   * Returns the versions after the running one that the endpoint has named as a fix or as a release
-   * line's latest, in ascending order, up to a limit.
+   * Returns the fixes and latest releases that come after the running version, in ascending order,
+   * up to a limit.
    */
   private static List<PlacedVersion> laterVersions(Notices notices, PlacedVersion running) {
     return Stream.concat(

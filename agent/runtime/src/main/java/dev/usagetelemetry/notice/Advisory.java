@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A vulnerability and the versions that have it.
  *
  * @param id such as {@code CVE-2025-24813}; empty if it has no id of a known shape
- * @param packages the package URLs from the endpoint's response, which are untrusted and which only
- *     {@link PackageNames} may show
+ * @param packages untrusted package URLs from the endpoint, which only {@link PackageNames} may
+ * show
  */
 public record Advisory(String id, Severity severity, List<Range> ranges, List<String> packages) {
 
@@ -20,7 +20,8 @@ public record Advisory(String id, Severity severity, List<Range> ranges, List<St
       Comparator.comparing(Advisory::severity).thenComparing(advisory -> advisory.id().isEmpty());
 
   /**
-   * A contiguous range of affected versions. A bound is null if there is none.
+   * A contiguous range of affected versions. {@code introduced} and {@code lastAffected} are
+   * inclusive, and an upper bound is null if there is none.
    *
    * @param fixed the first version after the range, which has the fix
    * @param limit the first version after the range, about which the advisory says nothing
@@ -58,10 +59,6 @@ public record Advisory(String id, Severity severity, List<Range> ranges, List<St
     return false;
   }
 
-  /**
-   * Returns whether a range of this advisory covers only some of the releases that a shortened
-   * version, such as {@code 10.1}, may mean.
-   */
   boolean splits(PlacedVersion version) {
     return ranges.stream().anyMatch(range -> range.splits(version));
   }

@@ -21,11 +21,13 @@ public sealed interface Exposure {
   enum NoFinding implements Exposure {
     /** The version was checked against all advisories of its product, and none affects it. */
     CLEAR,
-    /** The version is unknown, or the endpoint's response lacks advisories that may affect it. */
+    /**
+     * No advisory is known to affect the version, but the version is unknown or the advisory data
+     * is missing or incomplete.
+     */
     NOT_CHECKED
   }
 
-  /** Returns the advisories that are known to affect the version, the most severe first. */
   default List<Advisory> advisories() {
     return List.of();
   }

@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the notices (advisories, end of support, newer releases) about the versions of a server,
- * its components and its libraries, and logs each change once.
+ * Keeps the notices (advisories, end of support, newer releases) about a server and its libraries,
+ * and logs each change once.
  */
 public final class NoticeBoard {
 
   /**
-   * The most notices that are logged for all components and libraries together. One more line then
-   * counts the rest.
+   * The most lines about advisories and support that are logged for all of a server's libraries
+   * together. One more line says how many were left out.
    */
   private static final int MAX_LINES_FOR_PARTS = 4;
 
@@ -41,11 +41,12 @@ public final class NoticeBoard {
   private volatile Known known;
 
   /**
-   * A running version, with what the notices say about it.
+   * A running version, with what the endpoint has said about it.
    *
-   * @param needsDates false for a component or library whose makers publish no end of support,
-   *     unless the response has dates for it. The log then says nothing about its support
-   * @param hasUncheckedLibraries true for a component whose libraries no message reports
+   * @param needsDates whether unknown support is logged as "not checked"; false for a library whose
+   * makers publish no support dates
+   * @param hasUncheckedLibraries true for a component that has libraries whose versions no message
+   * reports
    */
   private record Assessment(
       RunningVersion running,
@@ -72,11 +73,11 @@ public final class NoticeBoard {
   }
 
   /**
-   * Creates the store of notices, which at first knows only the end of support that a vendor has
-   * built into the agent's jar.
+   * Creates the store of notices.
    *
    * @param product the product's name for people
-   * @param supportEnds the first day without support; null if the jar has none
+   * @param supportEnds the first day without support, as the vendor has built it into the jar; null
+   * if there is none
    */
   public NoticeBoard(String product, @Nullable LocalDate supportEnds, Clock clock) {
     this.product = product;
@@ -89,10 +90,10 @@ public final class NoticeBoard {
   }
 
   /**
-   * Replaces everything that is known with the endpoint's response to the latest message, so that
-   * nothing stale stays.
+   * Replaces the stored notices with those of the endpoint's latest response.
    *
-   * @param inside the components and libraries
+   * @param notices empty if the response had none
+   * @param inside the components and libraries in the server
    */
   public void answered(
       Optional<Notices> notices, RunningVersion server, List<RunningVersion> inside) {
@@ -152,9 +153,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Returns the advisories of the server and all its components and libraries, each id once.
-   * Without any, the result is {@code CLEAR} only if everything was fully checked, and otherwise
-   * {@code NOT_CHECKED}.
+   * Returns the advisories of the server and all its libraries, each id once. Without any, the
+   * result is {@code CLEAR} if everything was fully checked, and otherwise {@code NOT_CHECKED}.
    */
   public Exposure exposure() {
     var all = all(known);
@@ -193,8 +193,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Returns the lines on advisories and support for the components and libraries. Their newer
-   * releases are not mentioned, since they come with a new release of the server.
+   * Returns the lines on advisories and support for the server's libraries. Their newer releases
+   * are not mentioned, since those come with the server's.
    */
   private List<LogText> linesOfParts(Known now) {
     return Stream.concat(
@@ -206,8 +206,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Returns up to two log lines: one names what was checked for advisories and support and is fine,
-   * the other what was not checked. Empty before the endpoint's first response.
+   * Returns up to two log lines, on what was checked for advisories and support and is fine, and on
+   * what was not checked. Empty before the endpoint's first response.
    */
   public List<LogText> scope() {
     var now = known;
@@ -255,8 +255,8 @@ public final class NoticeBoard {
   }
 
   /**
-   * Logs the notices that have not been logged yet. A notice is repeated only if a response with
-   * notices has lacked it in between.
+   * Logs the notices that have not been logged yet. A notice is logged again only if it has
+   * disappeared from the endpoint's notices and then comes back.
    *
    * @param log writes a line, and returns whether it was shown
    */

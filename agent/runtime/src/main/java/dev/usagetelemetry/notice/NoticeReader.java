@@ -23,8 +23,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
- * Parses the notices in an endpoint's response, as docs/endpoint.md describes them. It keeps each
- * value that has the shape of its type, and drops everything else.
+ * Parses the notices in an endpoint's response (docs/endpoint.md), and drops any malformed value.
  */
 public final class NoticeReader {
 
@@ -34,13 +33,13 @@ public final class NoticeReader {
   private static final int MAX_DEPTH = 16;
 
   /**
-   * The profile id of a server that the setting {@code product} names. Its vendor's collector may
-   * answer with any product id.
+   * The profile id of a server that has no profile and is named by the setting {@code product}. For
+   * this id, a response about any product is accepted.
    */
   private static final String NAMED_BY_SETTINGS = "named-in-the-settings";
 
   /**
-   * The accepted advisory ids, such as CVE and GHSA ids. Any other id could smuggle a sentence into
+   * The accepted advisory ids, such as CVE and GHSA ids. Free text could smuggle a sentence into
    * the log.
    */
   private static final Pattern ID =
@@ -116,7 +115,7 @@ public final class NoticeReader {
       } else if (isArray && key.equals("unclear")) {
         unclear = entries(this::range, true);
       } else if (isArray && key.equals("components")) {
-        // Each component gets its own reader, so that incomplete data marks only that component as
+        // Each component gets its own reader, so that bad data marks only that component as
         // incomplete.
         for (var each : entries(() -> Optional.of(new NoticeReader(json).notices()), false)) {
           components.putIfAbsent(each.getKey(), each.getValue());

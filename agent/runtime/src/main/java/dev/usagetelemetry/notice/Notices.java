@@ -11,15 +11,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an endpoint says about all versions of a product. It holds no free text that would be shown
- * to the operator.
+ * What an endpoint says about all versions of a product. It holds no free text for the operator.
  *
  * @param endedBefore no earlier version has support, unless its release line says so
  * @param advisories null if the endpoint says nothing about advisories
  * @param isComplete false if there are more advisories or affected versions than these
- * @param unclear the versions for which the advisories are incomplete even if {@code isComplete}
- * @param components the notices by profile id or library key; these keys are only looked up and
- *     never shown. In the notices of a component, these are its libraries, which no message reports
+ * @param unclear the versions whose advisories are incomplete even if {@code isComplete}
+ * @param components the notices about the libraries inside the product, by profile id or library
+ * key; the keys are never shown
  */
 public record Notices(
     List<Line> lines,
@@ -35,7 +34,10 @@ public record Notices(
    */
   public record Line(PlacedVersion numbers, @Nullable PlacedVersion latest, Support support) {}
 
-  /** Returns what these notices mean for one version on a given day. */
+  /**
+   * Returns the advisories, the support and any newer release that apply to one version on a given
+   * day.
+   */
   public Standing about(PlacedVersion version, LocalDate today) {
     var newer =
         latestInLineOf(version)
@@ -85,9 +87,8 @@ public record Notices(
   }
 
   /**
-   * Returns whether the public can probably get a version. False only if its release line's support
-   * has ended and it is newer than the line's last known release: advisories name such fixes if
-   * only paying customers get them.
+   * Returns false if a version is newer than the last known release of a line whose support has
+   * ended, and otherwise true. Such a fix is probably only for paying customers.
    */
   boolean mayBePublic(PlacedVersion version, LocalDate today) {
     return !supportOf(version).hasEnded(today)

@@ -5,17 +5,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Names the packages of an advisory, so that the operator can judge it. The names come from the
- * network, so only names that the profile has too are shown.
+ * Names the packages of an advisory for the operator. The names come from the network, so only
+ * those that match the profile's packages are shown.
  */
 public final class PackageNames {
 
   private static final int MAX_NAMES = 3;
 
   /**
-   * The text that may be shown in place of the wildcard in a profile's package name: at most two
-   * short words and a Scala version, so that an endpoint cannot smuggle in a sentence or an
-   * address.
+   * The text that may be shown for the wildcard in a profile's package name: at most two short
+   * words and a Scala version, so that an endpoint cannot smuggle in a sentence.
    */
   private static final Pattern WILDCARD_ENDING =
       Pattern.compile("(-?[a-z0-9]{1,14}(-[a-z0-9]{1,14})?)?(_?[23]\\.\\d\\d?)?");
@@ -23,11 +22,10 @@ public final class PackageNames {
   private PackageNames() {}
 
   /**
-   * Returns up to three of the advisory's packages that the profile also names, as Maven writes
-   * them: {@code org.apache.kafka:kafka-clients}. More are summed up as "and others".
+   * Returns up to three of the advisory's packages that match the profile's, such as {@code
+   * org.apache.kafka:kafka-clients}, with "and others" for more; empty if none matches.
    *
    * @param named the package URLs of the profile
-   * @return empty if the advisory has none of the profile's packages
    */
   public static Optional<String> of(Advisory advisory, List<String> named) {
     var names =
@@ -43,8 +41,8 @@ public final class PackageNames {
   }
 
   /**
-   * Returns the package URL to show; empty if the profile does not name it. If it matches a
-   * wildcard with an unexpected ending, the profile's own pattern is shown instead.
+   * Returns the package URL to show; empty if it matches none of the profile's. If a wildcard
+   * matches an unexpected ending, the profile's pattern is returned.
    */
   private static Optional<String> shown(String url, List<String> named) {
     if (named.contains(url)) {

@@ -19,23 +19,20 @@ import org.jspecify.annotations.Nullable;
 public record Standing(Exposure exposure, Support support, @Nullable PlacedVersion newer) {
 
   /**
-   * The standing if the endpoint has said nothing about the product, or if the version cannot be
-   * ordered among the releases.
+   * The result for a version about which nothing is known: neither its advisories nor its support
+   * were checked.
    */
   public static final Standing NOT_CHECKED =
       new Standing(Exposure.NoFinding.NOT_CHECKED, Support.Undated.NOT_CHECKED, null);
 
-  /**
-   * The caveat after a list of advisories, since a patched build cannot always be distinguished
-   * from the original.
-   */
+  /** The caveat after a list of advisories, which are matched by version number alone. */
   public static final String BY_NUMBER =
       "A distributor's build may have fixes that its number does not show";
 
   /**
-   * Returns a copy whose support ends on the day that the vendor has built into the jar. Returns
-   * this object if that day is null, if the endpoint has given its own date, or if the endpoint
-   * says that support has ended although that day is still to come.
+   * Returns a copy whose support ends on {@code day}, the date built into the vendor's jar. Returns
+   * this object if that day is null or the endpoint overrides it, with its own date or by saying
+   * that support has ended early.
    */
   Standing orSupportedUntil(@Nullable LocalDate day, LocalDate today) {
     return day == null
@@ -46,7 +43,8 @@ public record Standing(Exposure exposure, Support support, @Nullable PlacedVersi
   }
 
   /**
-   * Returns at most three log lines about what needs attention, the most urgent first.
+   * Returns the log lines about advisories, the end of support and a newer release, in this order,
+   * each only if it applies.
    *
    * @param remark a text that ends the line about advisories
    */

@@ -34,7 +34,9 @@ public sealed interface Support {
     return hasEnded(today.plusDays(WARNING_DAYS));
   }
 
-  /** Returns whether support is known to go on for more than {@link #WARNING_DAYS} days. */
+  /**
+   * Returns whether support is known to go on, with no end date within {@link #WARNING_DAYS} days.
+   */
   default boolean lasts(LocalDate today) {
     return this != Undated.NOT_CHECKED && !endsSoon(today);
   }

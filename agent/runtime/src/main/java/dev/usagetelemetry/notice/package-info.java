@@ -1,6 +1,6 @@
 /**
- * Tells an operator of a newer release, the end of support, and advisories. These notices are the
- * only input from the network, and they lead to nothing but log lines in the agent's own words.
+ * Tells an operator of a newer release, the end of support, and security advisories. These notices
+ * come from the network, so the agent only shows them, in its own words.
  */
 @NullMarked
 package dev.usagetelemetry.notice;

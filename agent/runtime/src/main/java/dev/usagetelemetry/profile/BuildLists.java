@@ -1,9 +1,9 @@
 package dev.usagetelemetry.profile;
 
 /**
- * The phrases with which a profile asks for a list of classes or methods that a command such as
- * {@code brand} generates from class files. The agent reads only the generated list, so it never
- * sends a name that nobody has reviewed.
+ * The phrases with which a profile asks a command such as {@code brand} to generate a list of
+ * classes or methods from class files. The agent reads only the generated list, so it never sends
+ * an unreviewed name.
  */
 public final class BuildLists {
 

@@ -24,14 +24,14 @@ final class CaptureReader {
   static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
   /**
-   * The most hooks in a profile. Premain reads an operator's profiles, which delays the host
-   * application's start.
+   * The most hooks in a profile, not counting the methods that a counter lists with a label.
+   * Reading an operator's profile delays the host application's start.
    */
   private static final int MAX_HOOKS = 200;
 
   /**
-   * The most hooked methods that a profile's counters may count separately, each under its own
-   * token (name). Each is instrumented while the server loads its class.
+   * The most methods that a profile's counters may list with a label, to count them by label. Each
+   * is instrumented while the server loads its class.
    */
   private static final int MAX_LISTED_PLACES = 5000;
 
@@ -57,8 +57,8 @@ final class CaptureReader {
   }
 
   /**
-   * Refuses a hook whose {@code after} or {@code if} names a counter. A counter holds no object,
-   * and does not record that it has fired.
+   * Refuses a hook whose {@code after} or {@code if} names a counter, which holds no object and
+   * does not record that it has fired.
    */
   private static void requireNoCounterIsAsked(List<Hook> hooks, Map<String, Jsonc> captures)
       throws ProfileException {
@@ -85,8 +85,8 @@ final class CaptureReader {
   }
 
   /**
-   * Reads one named capture, or an array of variants of it. Versions of a server may differ in more
-   * than the hooked method, so one name can have several.
+   * Reads one named capture (an object or a count that hooks collect), or an array of its variants
+   * for different versions of the server, and adds its hooks to {@code hooks}.
    */
   private void readVariants(String slot, Jsonc json, Set<String> names, List<Hook> hooks)
       throws ProfileException {
@@ -198,8 +198,8 @@ final class CaptureReader {
   }
 
   /**
-   * Returns the label under which each hooked method is counted, if the profile's {@code on} is a
-   * JSON object from methods to labels; otherwise an empty map.
+   * Returns the label under which each hooked method is counted; empty unless {@code places} is a
+   * JSON object.
    */
   private Map<String, String> labels(Jsonc places) throws ProfileException {
     var labels = new HashMap<String, String>();

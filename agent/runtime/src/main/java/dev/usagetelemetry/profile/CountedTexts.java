@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Copies into each counting hook the texts that the profile's {@code tally} fields want counted
- * separately. A hook needs them long before the agent parses a built-in profile's fields.
+ * Copies into each counting hook the texts by which the profile's {@code tally} fields count its
+ * calls, since the hook fires long before the fields of a built-in profile are parsed.
  */
 final class CountedTexts {
 

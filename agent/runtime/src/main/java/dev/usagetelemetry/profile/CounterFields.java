@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Derives from a field's expressions whether its number is a current state, a count of uses or a
- * peak. The collector adds up uses over the days, so a number must be one of the three and no
- * mixture.
+ * peak. A mixture is refused, since the collector adds up uses over the days.
  */
 final class CounterFields {
 
@@ -26,10 +25,10 @@ final class CounterFields {
   private final List<Hook> counting;
 
   /**
-   * Classifies each counter and {@code let} (named expression) of a profile as a state, a count of
-   * uses or a peak.
+   * Classifies each counter and named expression of a profile as a state, a count of uses or a
+   * peak.
    *
-   * @param lets in dependency order: each uses only the lets before it
+   * @param lets the named expressions, in dependency order
    */
   CounterFields(List<Hook> hooks, Map<String, List<Expr>> lets) {
     counting = hooks.stream().filter(Hook::counts).toList();
@@ -41,7 +40,7 @@ final class CounterFields {
 
   /**
    * Returns whether a field's numbers are a current state, a count of uses or a peak, and refuses a
-   * mixture. A field without numbers, such as a flag, is always a state.
+   * mixture. A field without numbers is a state.
    *
    * @param at the JSON value that an error points to
    */
@@ -68,7 +67,7 @@ final class CounterFields {
         .anyMatch(hook -> hook.effect() == Hook.Effect.ADD && hook.label().isEmpty())) {
       throw at.error("a counter with \"add\" takes no text: read it as a count");
     } else if (!tally.vocabulary().tokens().keySet().stream().allMatch(ShownText::isPrintable)) {
-      // The texts are stored in one line of the hook index, with tabs between them.
+      // A counter's texts are stored in one tab-separated line of the hook index.
       throw at.error("a counted text cannot contain tabs or line breaks");
     }
     return span;
@@ -107,8 +106,8 @@ final class CounterFields {
   }
 
   /**
-   * Returns whether an operation keeps the meaning of its operands: true for a sum of usage counts,
-   * and for the maximum of peaks.
+   * Returns whether an operation on usage counts, or on peaks, yields the same kind of number: only
+   * a sum of usage counts and a maximum of peaks do.
    */
   private static boolean keeps(Expr expr, Span span) {
     if (expr instanceof Expr.Aggregate aggregate) {

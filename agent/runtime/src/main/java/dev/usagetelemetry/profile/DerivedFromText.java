@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tracks whether a value was computed from a text of the server, in any step, as in {@code
- * hash(server.name).asLong()}. Such a value could reveal a name, so a profile can compare it, but
- * cannot send it as a number or a version.
+ * Tracks whether a value was computed from a text of the server, as in {@code
+ * hash(server.name).asLong()}. Such a value could reveal a name, so a profile can compare it but
+ * not send it as a number or a version.
  */
 public final class DerivedFromText {
 
@@ -36,9 +36,9 @@ public final class DerivedFromText {
   }
 
   /**
-   * Returns whether an expression's value depends on a call that received a text of the server (see
-   * {@link #note}), or on a number or a substring that was taken from an environment variable. Such
-   * a value could reveal the text.
+   * Returns whether an expression's value could reveal a text: it is computed by a call that was
+   * passed to {@link #note}, or from an environment variable by a call, {@code number()} or {@code
+   * versionAfter()}.
    */
   public boolean isDerived(Expr expr) {
     return contributes(this::derives, expr, new HashSet<>());

@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
 final class ExprParser {
 
   /**
-   * Deeper than any real profile nests, and safe for the stack of the host application's thread.
+   * The deepest allowed nesting of an expression, which keeps the parser from exhausting the host
+   * application's stack. Real profiles stay below it.
    */
   private static final int MAX_DEPTH = 64;
 
   /**
-   * The length limit in characters, which bounds the recursion when a path is evaluated. The
+   * The most characters in an expression, which bounds the recursion when it is evaluated. The
    * longest built-in expression has about 400.
    */
   private static final int MAX_LENGTH = 2_000;
@@ -52,12 +53,6 @@ final class ExprParser {
     this.functions = new FunctionReader(lexer, this::choice);
   }
 
-  /**
-   * Parses the text of one expression.
-   *
-   * @param names the names of the profile's captured objects and named expressions, which the
-   *     expression may use
-   */
   static Expr parse(String text, Set<String> names) throws ProfileException {
     if (text.length() > MAX_LENGTH) {
       throw new ProfileException(0, "an expression has more than " + MAX_LENGTH + " characters");
@@ -188,8 +183,8 @@ final class ExprParser {
   }
 
   /**
-   * Returns whether an argument looks like a URL or a file path, which a server's method could
-   * open.
+   * Returns whether an argument looks like a URL, an absolute path or a path with {@code ..}, which
+   * a server's method could open.
    */
   private static boolean isAddress(Object argument) {
     return argument instanceof String text

@@ -8,11 +8,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes an expression in the syntax of profiles. Each construct has a level, as in the grammar of
- * {@link ExprParser}. Only a construct that binds less tightly than its place requires gets
- * parentheses.
- */
+/** Writes an expression in the syntax of profiles, with parentheses only where they are needed. */
 public final class ExprText implements Expr.Visitor<ExprText.Level, String> {
 
   /** How tightly a construct binds, the loosest first. */

@@ -10,7 +10,7 @@ final class FactReader {
 
   /**
    * Returns the optional facts about the machine that a profile asks for, each once and in the
-   * order of {@link Fact}, which is their order in the message.
+   * order of {@link Fact}.
    */
   static List<Fact> read(Jsonc json) throws ProfileException {
     var valid = new ArrayList<String>();

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the {@code message} part of a profile, which declares the fields to send. Each expression
- * stands under a key that names its type, such as {@code count}, so that no value lacks a type.
+ * stands under a key that names its type, such as {@code count}.
  */
 final class FieldReader {
 
   /**
-   * The keys that declare a field's type. The first two come first because their fields also use
-   * some of the other keys.
+   * The keys that declare a field's type. {@code members} and {@code versions} are tested first,
+   * since such fields also have keys like {@code id} and {@code version}.
    */
   static final List<String> KINDS =
       List.of(
@@ -50,7 +50,10 @@ final class FieldReader {
 
   static final List<String> UNITS = List.of("bytes", "seconds", "milliseconds");
 
-  /** The field types whose value can be chosen by a list of conditions. */
+  /**
+   * The field types whose value a profile can choose by conditions, each with the word to send if
+   * it holds.
+   */
   private static final List<String> CASES = List.of("token", "state");
 
   /** The top-level keys of a message that the agent fills itself, and that a profile cannot use. */
@@ -85,8 +88,8 @@ final class FieldReader {
   Map<String, Profile.Entry> message(Jsonc json, List<Hook> hooks, Map<String, List<Expr>> lets)
       throws ProfileException {
     var counters = new CounterFields(hooks, lets);
-    // The key countedFor is reserved only in a profile with counters, since an older profile may
-    // have used it before counters existed.
+    // The key countedFor is reserved only in a profile with counters, since older profiles may use
+    // it.
     var hasCounters = hooks.stream().anyMatch(Hook::counts);
     var message = new LinkedHashMap<String, Profile.Entry>();
     for (var entry : Keys.object(json).entrySet()) {
@@ -121,8 +124,8 @@ final class FieldReader {
   }
 
   /**
-   * Throws if a profile has a dotted text, probably an expression, where a typed field belongs.
-   * Does not throw if the key resembles a type's name, since that is reported as a typo.
+   * Throws if a text with a dot, probably an expression, stands where a typed field belongs, unless
+   * the key looks like a mistyped type name.
    */
   private static void requireNoBareExpression(String key, Jsonc.Str text) throws ProfileException {
     if (text.text().indexOf('.') > 0 && NearestKey.find(key, KINDS) == null) {
@@ -131,8 +134,8 @@ final class FieldReader {
   }
 
   /**
-   * Returns whether an object maps conditions to tokens, as opposed to being a field that happens
-   * to be named {@code token} or {@code state}.
+   * Returns true if the object under a key {@code token} or {@code state} maps conditions to words,
+   * and false if it declares a field of that name.
    */
   private static boolean isCases(Jsonc.Obj object) {
     for (var member : object.members().entrySet()) {
@@ -190,8 +193,8 @@ final class FieldReader {
   }
 
   /**
-   * Returns the key that declares the field's type. A field has one such key, but {@code members}
-   * and {@code versions} also have keys for their elements.
+   * Returns the key that declares the field's type, and throws if the field has no type or more
+   * than one.
    */
   private static String kindKey(Keys keys, Jsonc field) throws ProfileException {
     var kindKey = "";

@@ -88,8 +88,8 @@ final class FunctionReader {
   }
 
   /**
-   * Parses the arguments of {@code number(text, min, max)}. A text of the server may become a
-   * number only within a narrow range, so that it cannot identify the server.
+   * Parses the arguments of {@code number(text, min, max)}. The range is limited, so that the
+   * number cannot identify the server.
    */
   private Expr numberIn() throws ProfileException {
     var text = operand.read();
@@ -107,8 +107,8 @@ final class FunctionReader {
   }
 
   /**
-   * Parses the arguments of {@code versionAfter(text, name)}. The name is restricted, since after a
-   * name such as {@code '10.'} the rest of an IP address would pass for a version.
+   * Parses the arguments of {@code versionAfter(text, name)}. The name must begin with a letter and
+   * not end in a number: after {@code '10.'}, the rest of an IP address would pass for a version.
    */
   private Expr versionAfter() throws ProfileException {
     var text = operand.read();
@@ -152,8 +152,8 @@ final class FunctionReader {
   }
 
   /**
-   * Parses the arguments of {@code static(...)}. Refuses JDK classes, whose static members can run
-   * programs or change the host application.
+   * Parses the arguments of {@code static(...)}. For a JDK class, whose static members can run
+   * programs or change the host application, it returns an {@link Expr.Refused}.
    */
   private Expr staticMembers() throws ProfileException {
     var name = lexer.className();
@@ -163,7 +163,10 @@ final class FunctionReader {
         : members;
   }
 
-  /** Parses the arguments of {@code resource(...)}. Refuses a path that leaves the class path. */
+  /**
+   * Parses the arguments of {@code resource(...)}. For a path that leaves the class path, it
+   * returns an {@link Expr.Refused}.
+   */
   private Expr resource() throws ProfileException {
     var resource = new Expr.Resource(string(), second());
     return Expr.Resource.isWithinClassPath(resource.path())

@@ -8,9 +8,9 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Parses the short phrases of a capture: {@code exit of a.b.C.start(java.lang.String, int)}, {@code
- * construction of a.b.C(..)}, {@code argument 2}, {@code this.options.workers}, {@code return =
- * 'true'}, {@code this = server}, {@code return completes}.
+ * Parses the phrases with which a profile describes a hook: its place ({@code exit of
+ * a.b.C.start(..)}), the value that it takes ({@code argument 2}), and its condition ({@code return
+ * = 'true'}).
  */
 public final class HookPhrase {
 
@@ -22,7 +22,7 @@ public final class HookPhrase {
 
   /**
    * The only JDK classes that a profile may hook. They show that an unknown server listens on a
-   * port, and hooking them is cheap, since programs seldom begin to listen.
+   * port, and are cheap to hook, since programs seldom bind one.
    */
   private static final Set<String> LISTENERS =
       Set.of(
@@ -224,7 +224,7 @@ public final class HookPhrase {
 
   private static String className(Jsonc.Str phrase, String name) throws ProfileException {
     if (name.indexOf('.') < 0 && isIdentifier(name)) {
-      // Without its package, the class would match nothing, and nobody would know why.
+      // A class name without its package would silently match nothing.
       throw phrase.error("\"" + name + "\" needs its package, as in java.lang.String");
     }
     for (var segment : name.split("\\.", -1)) {

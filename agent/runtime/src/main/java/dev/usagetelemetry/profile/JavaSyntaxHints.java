@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 final class JavaSyntaxHints {
 
   /**
-   * Pairs of a Java operator or word and the hint on what to write instead. Longer operators come
-   * first, so that they match first.
+   * Pairs of a Java operator or word and the hint on what to write instead. The first match wins.
    */
   private static final String[][] SIGNS = {
     {"==", "use a single = to compare"},
@@ -28,10 +27,10 @@ final class JavaSyntaxHints {
   private JavaSyntaxHints() {}
 
   /**
-   * Returns the hint for the operator at which an expression has failed to parse.
+   * Returns the hint for the Java operator at which an expression has failed to parse; null if
+   * there is none.
    *
-   * @param at where the parser has stopped, which may be after the first character of the operator
-   * @return null if there is no hint for it
+   * @param at where the parser stopped, which may be inside the operator
    */
   static @Nullable String hintAt(String expression, int at) {
     for (var sign : SIGNS) {

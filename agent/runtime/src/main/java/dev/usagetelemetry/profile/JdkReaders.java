@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The JDK methods that a profile can call: those that return what an object already holds. It is an
- * allow-list, so that future JDK methods are refused. It also applies to a server's overrides of
- * JDK methods. Both the command {@code check} and the running agent use it.
+ * allow-list, so that future JDK methods are refused, and it also applies to a server's overrides.
  */
 public final class JdkReaders {
 
@@ -16,9 +15,9 @@ public final class JdkReaders {
 
   /**
    * The allowed JDK methods: each line has a type, then its methods as name/number of arguments. Of
-   * a URL, only the scheme is allowed, which shows whether there is TLS. Of the last five types,
-   * only a server's implementation can be called, never the JDK's: iterating over a {@code
-   * DirectoryStream} uses it up, and over a {@code ServiceLoader} creates services.
+   * a URL, only the scheme is allowed, to show whether there is TLS. Of the last five types, only a
+   * server's implementation can be called: the JDK's, such as {@code DirectoryStream} and {@code
+   * ServiceLoader}, may have side effects.
    */
   private static final Map<String, String> READERS =
       """
@@ -94,8 +93,8 @@ public final class JdkReaders {
           .collect(Collectors.toMap(line -> line[0], line -> " " + line[line.length - 1] + " "));
 
   /**
-   * The return types which show that a method opens or starts something, so that a profile may not
-   * call it.
+   * The return types that suggest side effects: void, and resources that a method opens or starts.
+   * A profile may not call such a method.
    */
   private static final String FORBIDDEN_RESULT_TYPES =
       " void java.lang.Void java.io.InputStream java.io.OutputStream java.io.Reader java.io.Writer"
@@ -126,8 +125,8 @@ public final class JdkReaders {
   }
 
   /**
-   * Returns whether only a server's implementation of a type may be called, since the JDK's
-   * implementations may have side effects.
+   * Returns whether a profile may call the methods of this JDK interface only on a server's own
+   * implementation, since the JDK's may have side effects.
    */
   public static boolean isOnlyForServers(String type) {
     return type.startsWith(SUPPLIERS) || type.equals(ITERABLE);
@@ -142,8 +141,8 @@ public final class JdkReaders {
   }
 
   /**
-   * Returns whether a class belongs to the JDK, judging by its name. Servers have packages such as
-   * {@code javax.servlet} and {@code com.sun.enterprise}, too.
+   * Returns whether a class is in a package of the JDK. A prefix test would not do, since servers
+   * have packages such as {@code javax.servlet} and {@code com.sun.enterprise}.
    */
   public static boolean isJdk(String className) {
     return className.startsWith("java.")
@@ -151,10 +150,7 @@ public final class JdkReaders {
             className.substring(0, Math.max(0, className.lastIndexOf('.'))));
   }
 
-  /**
-   * A lazy holder for the JDK's packages. It is loaded only for a class whose name does not begin
-   * with {@code java.}.
-   */
+  /** Holds the JDK's package names, which are collected only when first needed. */
   private static final class Packages {
     static final Set<String> JDK_PACKAGES =
         ModuleLayer.boot().modules().stream()
@@ -164,8 +160,8 @@ public final class JdkReaders {
   }
 
   /**
-   * Returns whether a profile may split a text at this separator. Only commas are allowed, to count
-   * the items of a list.
+   * Returns whether a profile may split a text at this separator: only a comma, with or without a
+   * space, to count a list's items.
    */
   public static boolean isListSeparator(@Nullable Object separator) {
     return ",".equals(separator) || ", ".equals(separator);

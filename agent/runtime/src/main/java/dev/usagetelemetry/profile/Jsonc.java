@@ -4,10 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * JSON with comments. Each value knows its line, so that an error can name it.
- *
- * <p>{@link JsoncReader} parses it, not Jackson: the operator's profiles are read in premain, in
- * every tool of an image, where Jackson's parser would load 330 classes
+ * A value of JSON with comments, which knows its line for error messages. {@link JsoncReader}
+ * parses it, since Jackson would load 330 classes in the premain of every JVM
  * (contributing/decisions/0005).
  */
 public sealed interface Jsonc {

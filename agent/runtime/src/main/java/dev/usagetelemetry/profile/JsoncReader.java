@@ -9,15 +9,12 @@ import dev.usagetelemetry.profile.Jsonc.Str;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 
-/**
- * Parses JSON (RFC 8259) with line and block comments. A duplicate key in an object is an error, so
- * that people need not know which one wins.
- */
+/** Parses JSON (RFC 8259) with line and block comments. A duplicate key is an error. */
 public final class JsoncReader {
 
   /**
-   * Deeper than any real profile nests, and keeps a hostile file from exhausting the host
-   * application's stack.
+   * The deepest allowed nesting of JSON values, which keeps a hostile file from exhausting the host
+   * application's stack. Real profiles stay below it.
    */
   private static final int MAX_DEPTH = 64;
 

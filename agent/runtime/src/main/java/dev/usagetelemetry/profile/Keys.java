@@ -7,10 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads one JSON object of a profile and refuses unknown keys. Errors name the line and, for an
- * unknown key, the most similar valid key.
- */
+/** Reads one JSON object of a profile and refuses unknown keys. Errors name the line. */
 final class Keys {
 
   private final int line;
@@ -43,9 +40,8 @@ final class Keys {
   }
 
   /**
-   * Merges an array of objects into one object, and leaves any other value as it is. Where the
-   * order of keys matters, a profile uses such an array to protect it from a formatter that sorts
-   * keys.
+   * Merges an array of objects into one object, and returns any other value as it is. Profiles use
+   * such arrays to keep their keys in order despite formatters that sort keys.
    */
   static Jsonc joined(Jsonc json) throws ProfileException {
     if (!(json instanceof Jsonc.Arr array)

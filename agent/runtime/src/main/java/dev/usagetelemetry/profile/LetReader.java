@@ -11,14 +11,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@code let} part of a profile, which gives names to expressions. The keys of a JSON
- * object have no order, and formatters sort them, so a let may use any other let.
+ * Reads the {@code let} part of a profile, which gives names to expressions. A let may use one that
+ * is written after it, since formatters sort JSON keys. Cycles are refused.
  */
 final class LetReader {
 
   /**
-   * The most named expressions in a profile. Premain reads an operator's profiles, which delays the
-   * host application's start.
+   * The most named expressions in a profile, limited because reading an operator's profile delays
+   * the host application's start.
    */
   private static final int MAX_LETS = 200;
 

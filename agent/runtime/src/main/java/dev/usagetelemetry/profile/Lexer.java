@@ -63,7 +63,8 @@ final class Lexer {
   }
 
   /**
-   * Returns whether a parenthesis follows directly, which makes the name a function or a method.
+   * Returns whether an opening parenthesis directly follows the current token, as it does after the
+   * name of a function or a method.
    */
   boolean isCall() {
     return at < text.length() && text.charAt(at) == '(';
@@ -147,8 +148,8 @@ final class Lexer {
   }
 
   /**
-   * Returns whether a class is in the agent's entry package, which the host application can see.
-   * Profiles may not read these classes, since they hold all settings.
+   * Returns whether a class is in the agent's entry package, which profiles may not read since it
+   * holds all settings.
    */
   static boolean isOfTheAgent(String className) {
     return className.startsWith("dev.usagetelemetry.entry.");

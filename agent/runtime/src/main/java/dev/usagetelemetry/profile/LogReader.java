@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads the {@code log} part of a profile: the name of a framework, {@code slf4j below
- * a.package.of.its.own} for the server's relocated copy of SLF4J, or {@code logger EXPRESSION} for
- * a logger that the server itself provides.
+ * Reads the {@code log} part of a profile: a logging framework's name, {@code slf4j below PACKAGE}
+ * for a relocated SLF4J, or {@code logger EXPRESSION} for the server's own logger.
  */
 final class LogReader {
 

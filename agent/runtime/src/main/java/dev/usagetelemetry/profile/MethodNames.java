@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Guesses from its name whether a method has side effects, as {@code stop}, {@code extensionStart}
- * and {@code getAndIncrement} have. A verb counts anywhere in the name, unless it is used as a
- * noun.
+ * and {@code getAndIncrement} have.
  */
 public final class MethodNames {
 
@@ -41,7 +40,10 @@ public final class MethodNames {
               + " suspend trigger undeploy uninstall unload unregister unsubscribe use vote wait warm"
               + " wipe write");
 
-  /** Verbs that indicate a side effect only if they have an object or an argument. */
+  /**
+   * Verbs that indicate a side effect as the first word of a method's name, but only if the method
+   * has an argument or the name has a word such as {@code all} or {@code next}.
+   */
   private static final Set<String> VERBS_NEEDING_AN_OBJECT = words("parse query with");
 
   /**
@@ -62,8 +64,8 @@ public final class MethodNames {
       words("are can did get had has have is last was");
 
   /**
-   * First words of a method's name that turn a following verb into a noun: {@code currentRun},
-   * {@code shouldRestart}.
+   * First words of a method's name after which a verb usually indicates no side effect: {@code
+   * currentRun}, {@code shouldRestart}.
    */
   private static final Set<String> NOUN_PREFIXES =
       words(
@@ -71,7 +73,8 @@ public final class MethodNames {
               + " needs newest num oldest pending requires should supports total");
 
   /**
-   * Last words of a method's name that turn a preceding verb into a noun: {@code topicDeleteCount}.
+   * Last words of a method's name that usually turn a preceding verb into a noun: {@code
+   * topicDeleteCount}.
    */
   private static final Set<String> NOUN_SUFFIXES =
       words(
@@ -81,7 +84,10 @@ public final class MethodNames {
               + " seconds service size state stats status strategy threads threshold time timeout"
               + " timestamp total type version");
 
-  /** Verbs that are nouns after another word: {@code keySet()}, {@code topologySnapshot()}. */
+  /**
+   * Verbs that count as nouns after another word if the method has no arguments: {@code keySet()},
+   * {@code topologySnapshot()}.
+   */
   private static final Set<String> NOUNS_AFTER_A_WORD =
       words(
           "backup check commit complete copy handle heartbeat join lease load lock log lookup main"
@@ -99,8 +105,8 @@ public final class MethodNames {
   private static final Set<String> VERB_PREFIXES = words("do force maybe try");
 
   /**
-   * A verb after one of these words names an event, and indicates no side effect: {@code
-   * timeToRestart}.
+   * In a method's name, a verb after one of these words usually names an event and no side effect:
+   * {@code timeToRestart}.
    */
   private static final Set<String> PREPOSITIONS =
       words("after at before for in of on per since to until");
@@ -113,8 +119,8 @@ public final class MethodNames {
       words("date delay epoch index millis offset time timestamp");
 
   /**
-   * Nouns for resources that a caller has to close or give back, so that getting one is a side
-   * effect.
+   * Nouns for resources that a caller has to close or give back, so that a getter such as {@code
+   * getConnection} may have side effects.
    */
   private static final Set<String> RESOURCES =
       words("connection cursor lease permit reader session stream writer");
@@ -123,7 +129,6 @@ public final class MethodNames {
 
   private MethodNames() {}
 
-  /** Returns whether a method with this name and number of arguments probably has side effects. */
   public static boolean hasSideEffects(String method, int arguments) {
     if (method.contains("$")) {
       return true; // Scala compiles setters and += to names with a dollar sign.
@@ -141,7 +146,8 @@ public final class MethodNames {
           || (first.equals("get") && !rest.isEmpty() && isGetterWithSideEffects(rest, arguments));
     }
     var hasObject = arguments > 0 || !Collections.disjoint(OBJECTS, rest);
-    // With an argument, these verbs only look something up: log(name) finds a logger.
+    // With an argument, these verbs only look something up and have no side effect: log(name) finds
+    // a logger.
     var looksUp = arguments > 0 && List.of("log", "lookup", "resolve").contains(first);
     return hasVerbAfter("and", words)
         || hasVerbAfter("or", words)
@@ -169,8 +175,8 @@ public final class MethodNames {
   }
 
   /**
-   * Returns whether a verb follows the conjunction, as in {@code isClosedAndClose} and {@code
-   * findOrCreate}, but not in {@code isReadAndWriteEnabled}.
+   * Returns whether a verb with side effects follows the conjunction in a method's name, as in
+   * {@code findOrCreate}, but not in {@code isReadAndWriteEnabled}.
    */
   private static boolean hasVerbAfter(String conjunction, List<String> words) {
     for (var i = 2; i < words.size(); i++) {
@@ -185,8 +191,8 @@ public final class MethodNames {
   }
 
   /**
-   * Returns whether a word after the first is a verb: {@code extensionStart}, {@code
-   * cacheClearAll}.
+   * Returns whether a word after the first in a method's name is a verb that indicates a side
+   * effect, as in {@code cacheClearAll}.
    */
   private static boolean hasLaterVerb(List<String> words, int arguments) {
     var first = words.get(0);
@@ -235,8 +241,8 @@ public final class MethodNames {
   }
 
   /**
-   * Returns whether a name that begins with next or previous consumes an element. It does unless it
-   * asks for a time or a position.
+   * Returns whether a method's name suggests that it advances an iterator: it begins with next or
+   * previous, and does not end in a word for a time or a position.
    */
   private static boolean isNext(List<String> words) {
     var first = words.get(0);

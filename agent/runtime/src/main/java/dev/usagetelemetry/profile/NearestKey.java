@@ -30,7 +30,8 @@ public final class NearestKey {
   /** Returns the most similar key; null if nothing is similar. */
   public static @Nullable String find(String unknown, Collection<String> valid) {
     @Nullable String nearest = null;
-    // At least one letter has to match, or "n" would be similar to "id".
+    // A key is suggested only if its edit distance is below this limit. The limit is at most the
+    // word's length, or "n" would be similar to "id".
     var minDistance = Math.min(unknown.length(), Math.max(2, unknown.length() / 2) + 1);
     for (var key : valid) {
       var changes = changes(unknown.toLowerCase(Locale.ROOT), key.toLowerCase(Locale.ROOT));

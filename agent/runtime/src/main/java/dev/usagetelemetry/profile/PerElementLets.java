@@ -15,10 +15,10 @@ public final class PerElementLets {
   private PerElementLets() {}
 
   /**
-   * Returns the names of the {@code let}s that use the current element {@code it}, directly or
-   * through another {@code let}.
+   * Returns the names of the expressions that use the current element {@code it}, directly or
+   * through another name.
    *
-   * @param lets the lets of a profile, in dependency order
+   * @param lets the named expressions of a profile, in dependency order
    */
   public static Set<String> in(Map<String, List<Expr>> lets) {
     var names = new HashSet<String>();

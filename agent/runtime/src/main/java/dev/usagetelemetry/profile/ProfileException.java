@@ -7,7 +7,11 @@ public final class ProfileException extends Exception {
 
   private final int line;
 
-  /** Creates the exception for a line of the profile, from 1; 0 if there is none. */
+  /**
+   * Creates the exception for a mistake in a profile.
+   *
+   * @param line the line of the mistake, from 1; 0 if it is unknown
+   */
   public ProfileException(int line, String problem) {
     super(ShownText.printable(problem));
     this.line = line;

@@ -11,9 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the {@link ProfileHeader} of a profile from one line of an index, with tabs between its
- * fields and the id first. No field contains a tab, since shown texts have no control characters
- * ({@link ShownText}).
+ * Parses a {@link ProfileHeader} from one line of an index, with tabs between its fields and the id
+ * first. No field can contain a tab ({@link ShownText}).
  */
 public final class ProfileHeaderLine {
 
@@ -42,10 +41,7 @@ public final class ProfileHeaderLine {
     return fields[7].contains(IN_PROFILE) ? null : parse(fields, ways(fields[7]));
   }
 
-  /**
-   * Returns all headers of the index, without their {@code log} declarations, some of which need
-   * the full profile.
-   */
+  /** Returns all headers of the index, without their {@code log} declarations. */
   public static List<ProfileHeader> allWithoutLog(String index) {
     var headers = new ArrayList<ProfileHeader>();
     for (var line : index.split("\n", -1)) {

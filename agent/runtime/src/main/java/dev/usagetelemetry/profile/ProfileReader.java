@@ -61,7 +61,6 @@ public final class ProfileReader {
 
   private ProfileReader() {}
 
-  /** Reads a built-in profile. The build has already checked it. */
   public static Profile readBuiltIn(String text) throws IOException {
     try {
       return read(text);
@@ -71,9 +70,8 @@ public final class ProfileReader {
   }
 
   /**
-   * Reads a built-in profile without its message, for a server's start that only needs the
-   * telemetry switch or the pseudonym key. A profile with counters is read whole, since its message
-   * lists the texts that they count separately.
+   * Reads a built-in profile without its message, which a server's start does not need. A profile
+   * with counters is read whole, since its message lists the texts that they count.
    */
   public static Profile readBuiltInWithoutMessage(String text) throws IOException {
     try {
@@ -236,11 +234,7 @@ public final class ProfileReader {
     return purposes;
   }
 
-  /**
-   * Parses one expression, as if it were in the message of a profile.
-   *
-   * @throws ProfileException if it is invalid, with the mistake
-   */
+  /** Parses one expression, as if it were in the message of this profile. */
   public static Expr expression(String text, Profile profile) throws ProfileException {
     var names = new LinkedHashSet<>(profile.lets().keySet());
     profile.hooks().forEach(hook -> names.add(hook.slot()));
@@ -272,8 +266,8 @@ public final class ProfileReader {
   }
 
   /**
-   * Validates the name of a capture or a {@code let}. Expressions start with such a name, and it is
-   * also a field in the index of hooks.
+   * Returns the name of a captured object or a named expression, and throws if expressions and the
+   * hook index could not use it as an identifier.
    */
   static String name(String name, Jsonc at) throws ProfileException {
     requireShort(name, at.line());

@@ -3,13 +3,15 @@ package dev.usagetelemetry.profile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a text from a setting, a profile or a file name is safe to show: one line, without
- * control characters. ESC moves the cursor, a line feed forges a log line, and U+202E reverses the
- * text that follows.
+ * Checks that a text is safe to show: one line, without control characters. ESC moves the cursor, a
+ * line feed forges a log line, and U+202E reverses the text that follows.
  */
 public final class ShownText {
 
-  /** The most characters of a text that is shown, so that people can read it at a glance. */
+  /**
+   * The most characters of a text from a setting or a profile that is shown to people, so that they
+   * can read it at a glance.
+   */
   public static final int MAX_LENGTH = 200;
 
   private ShownText() {}

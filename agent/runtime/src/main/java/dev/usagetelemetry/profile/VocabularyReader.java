@@ -7,18 +7,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads which tokens a field can have. The agent sends no text outside this closed list. */
+/**
+ * Reads from a profile the fixed list of words (tokens) that a field may send in place of the
+ * server's own texts.
+ */
 final class VocabularyReader {
 
   private VocabularyReader() {}
 
   /**
-   * Reads the tokens of one field: the fixed list of words that it may send.
+   * Reads the fixed list of words that one field may send.
    *
-   * @param keys the field's keys, of which {@code of} and {@code else} are used
-   * @param source the value of the key that names the type: expressions, or conditions with their
-   *     tokens
-   * @param states whether to accept only the node states that all profiles share
+   * @param keys the field's keys
+   * @param source the field's expressions, or its conditions with their words
+   * @param states whether to accept only the words of {@link Field#STATES}
    */
   static Vocabulary read(Keys keys, Jsonc source, boolean states) throws ProfileException {
     var tokens = new LinkedHashMap<String, String>();
@@ -46,8 +48,8 @@ final class VocabularyReader {
   }
 
   /**
-   * Adds to {@code tokens} the word that may be sent for each text of the server. A field's {@code
-   * "of"} is either a table of these, or a list of texts that are sent as they are.
+   * Adds to {@code tokens} the word to send for each text of the server. {@code of} is either an
+   * object from texts to words, or a list of texts that are sent as they are.
    */
   private static void listed(Jsonc of, boolean states, Map<String, String> tokens)
       throws ProfileException {

@@ -1,6 +1,6 @@
 /**
- * Reads profiles, which describe one server product each: identity, hooks and what to read. Uses no
- * server's classes.
+ * Parses profiles, the JSON files that each describe one server product: its identity, its hooks
+ * and the values to read. Uses no server's classes.
  */
 @NullMarked
 package dev.usagetelemetry.profile;

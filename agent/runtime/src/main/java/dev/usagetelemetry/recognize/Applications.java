@@ -14,8 +14,8 @@ public final class Applications {
   private Applications() {}
 
   /**
-   * Returns the configuration objects of a framework's applications; none once all applications are
-   * gone.
+   * Returns the configuration objects of a framework's applications; an empty list once the
+   * framework has stopped and they are gone.
    *
    * @throws ReadingFailed if an application may have a configuration that was not captured
    */

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Distinguishes a feature that nobody has used from a feature that this version of the server does
- * not have. Both counters have counted nothing, but only the first is reported as zero.
+ * Decides whether a counter that has counted nothing is reported as zero. Zero is reported only if
+ * this version of the server has the counted methods, so that a missing feature does not look
+ * unused.
  */
 public final class CountedPlaces {
 

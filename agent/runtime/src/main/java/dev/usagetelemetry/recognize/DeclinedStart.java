@@ -6,10 +6,9 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a method that signals a server's start, which the hook's condition has rejected. A
- * framework's profile rejects an application without a port, since that may be a command-line tool.
- * If a policy labels the process as a service and the method is still running, the start is
- * accepted later.
+ * A call of a server's start method that the hook's condition has rejected, as for a framework's
+ * application without a port, which may be a command-line tool. The start is accepted later if a
+ * policy labels the process as a service and the method is still running.
  */
 public final class DeclinedStart {
   private final Hook hook;

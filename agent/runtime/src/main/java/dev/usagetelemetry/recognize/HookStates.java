@@ -12,7 +12,6 @@ public final class HookStates {
     this.server = server;
   }
 
-  /** Describes the state of one hook, such as "has fired" or "its class is not loaded". */
   public String of(Hook hook) {
     if (server.hasPlaced(hook) && hook.counts()) {
       return "in place, and counts";
@@ -36,8 +35,8 @@ public final class HookStates {
   }
 
   /**
-   * Maps "capture NAME" to the reason, for each object that the profile cannot capture in this
-   * version of the server: a hook for it could not be placed, and no other is in place.
+   * Returns the captures (named objects or counters of the profile) for which a hook could not be
+   * placed and none is in place, as a map from "capture NAME" to the reason.
    */
   public Map<String, String> missingCaptures() {
     var missing = new TreeMap<String, String>();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class ModuleClassFiles {
 
   /**
-   * A package name needs this many segments, as in {@code com.example.reports}, to identify one
-   * module. Shorter names may be shared by unrelated projects.
+   * The fewest segments with which a package name identifies one module, as in {@code
+   * com.example.reports}. Unrelated projects may share shorter names.
    */
   private static final int SEGMENTS_OF_A_MODULE = 3;
 
@@ -34,10 +34,7 @@ final class ModuleClassFiles {
     this.hooked = hooked;
   }
 
-  /**
-   * Returns the class file, or null if it is not found. Searches the class loaders of the loaded
-   * classes that are in a related package or that the profile hooks.
-   */
+  /** Returns the class file, or null if no class loader of a related loaded class has it. */
   byte @Nullable [] find(String className) {
     if (loaded == null) {
       loaded = jvm.loaded();
@@ -56,9 +53,8 @@ final class ModuleClassFiles {
   }
 
   /**
-   * Returns whether a loaded class may belong to the wanted class's module: its package is the
-   * same, above or below, or a sibling under a parent of at least three segments, or the profile
-   * hooks the class.
+   * Returns whether a loaded class may belong to the wanted class's module, because their packages
+   * are closely related or the profile hooks the loaded class.
    */
   private boolean isNear(String name, String wanted) {
     var own = packageOf(wanted);

@@ -17,11 +17,9 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that no profile knows but that the setting {@code product} names. It counts as started
- * when it listens on a socket and has run for a minute after that ({@link Precedence}). It reports
- * its version, its uptime and the environment.
- *
- * <p>Without the setting there is no such profile, so listening alone does not make a JVM a server.
+ * Generates the profile for a server that no profile knows but that the setting {@code product}
+ * names. The profile treats listening on a socket as the server's start, and adds only the version
+ * to the message.
  */
 public final class NamedServer {
 
@@ -54,9 +52,9 @@ public final class NamedServer {
       """;
 
   /**
-   * The profile ids of libraries that do not report if the setting {@code product} names the
-   * server. Before these profiles existed, such a server sent its own version, which must not turn
-   * into its library's.
+   * The profile ids of libraries that do not report if the setting {@code product} names the server
+   * built on them. Older releases sent that server's version, which must not turn into the
+   * library's.
    */
   private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
 
@@ -68,8 +66,8 @@ public final class NamedServer {
    */
   public static Optional<Profile> of(Settings settings) throws IOException {
     if (settings.product().isEmpty() || !settings.brandedFor().isEmpty()) {
-      // A vendor's branded jar reports only the products that it is branded for, and uses the
-      // setting only to rename them.
+      // No product is named, or this is a vendor's jar for specific products, where the setting
+      // only renames them.
       return Optional.empty();
     }
     return Optional.of(
@@ -110,8 +108,8 @@ public final class NamedServer {
   }
 
   /**
-   * Returns the version in the manifest of the only jar on the class path, as with {@code java
-   * -jar}. Returns null for any other class path, and if the jar has no usable version.
+   * Returns the manifest version of the only jar on the class path, as with {@code java -jar}; null
+   * for any other class path, or if there is no usable version.
    */
   private static @Nullable String ofTheMainJar() {
     var classPath = System.getProperty("java.class.path", "");
@@ -124,7 +122,7 @@ public final class NamedServer {
           manifest == null
               ? null
               : manifest.getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-      // No profile vouches for this text, so reject four short numbers, which may be an IP address.
+      // Reject a version of four short numbers, since it may be an IP address.
       return version == null
           ? null
           : VersionText.find(version).filter(text -> !VersionText.mayBeAddress(text)).orElse(null);

@@ -20,17 +20,16 @@ import java.util.Map;
 /** Reads an operator's profiles in premain, so that mistakes are reported at once. */
 public final class OperatorsProfiles {
 
-  /** The size limit for a profile. The largest built-in profile has 13 KiB. */
+  /** The size limit for a profile file. The largest built-in profile has about 23 KiB. */
   private static final int MAX_FILE_BYTES = 1024 * 1024;
 
   private OperatorsProfiles() {}
 
   /**
-   * Reads the operator's profiles.
+   * Reads the operator's profiles, and returns them by id.
    *
-   * @param given files, or folders in which every {@code .json} and {@code .jsonc} is read
-   * @param replaced receives a log line for each profile that a later profile replaces
-   * @return the profiles by id
+   * @param given profile files, or folders of them
+   * @param replaced receives a log line for each profile that a later one with the same id replaces
    * @throws BadSetting on the first profile that cannot be used
    */
   static Map<String, Profile> read(List<File> given, List<LogText> replaced) throws BadSetting {
@@ -45,7 +44,7 @@ public final class OperatorsProfiles {
     return profiles;
   }
 
-  /** Returns the files of the profiles, with each folder replaced by the profiles in it. */
+  /** Returns the given files, with each folder replaced by the profile files in it. */
   public static List<File> files(List<File> given) throws BadSetting {
     var files = new ArrayList<File>();
     for (var file : given) {
@@ -70,8 +69,8 @@ public final class OperatorsProfiles {
   }
 
   /**
-   * Returns whether a file in a folder is a profile. The JSON schema for editors is not, and
-   * neither are the hidden files of macOS and editors.
+   * Returns whether a file name is that of a profile: JSON, but no schema for editors and no hidden
+   * file.
    */
   private static boolean isProfile(String name) {
     var lower = name.toLowerCase(Locale.ROOT);

@@ -13,26 +13,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which server reports for this JVM, if several profiles recognize it. Of the started
- * servers, the one that contains the others reports, else the highest-ranking, else the first. A
- * component (a library) alone never reports. Neither does a framework, a container or a part that a
- * known product has started (contributing/decisions/0020).
+ * Decides which server reports if several profiles recognize this JVM. Of the started servers, the
+ * one that contains the others reports, else the highest-ranking, else the first. A component (a
+ * library) never reports, nor does a framework, a container or a part that a known product has
+ * started (contributing/decisions/0020).
  *
- * <p>Parts start before their products. So a higher-ranking product whose classes are loaded gets a
- * minute to start, and up to half an hour while a thread is seen starting it.
- *
- * <p>Some servers are only a guess: an unknown JVM with a port or a service label, and a library
- * such as Netty. They report only if they still serve after a while, not in a tool, and wait longer
- * for a higher-ranking server.
+ * <p>Parts start before their products, so the choice waits for a higher-ranking product whose
+ * classes are loaded. An unknown server or a library such as Netty is only a guess, and waits
+ * longer.
  */
 public final class Precedence {
 
-  /** How long a server that has started waits for a higher-ranking server, in nanoseconds. */
+  /**
+   * The usual wait, in nanoseconds, for an expected server to start, such as one that outranks a
+   * server that has started.
+   */
   private static final long GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
 
   /**
-   * The nanoseconds for which a library such as Netty, on which other containers are built, waits
-   * for a higher-ranking server if no class of one is loaded.
+   * How long a library such as Netty waits for a higher-ranking server if no class of one is
+   * loaded, in nanoseconds.
    */
   private static final long FOUNDATION_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
 
@@ -58,12 +58,12 @@ public final class Precedence {
   private final ProcessValues process;
 
   /**
-   * Creates the rules for these servers.
+   * Creates the rules that choose the reporting server.
    *
    * @param servers the servers by profile id; the map grows
-   * @param brandedFor the ids of the profiles that a vendor's jar is branded for; empty for all
-   *     profiles
-   * @param countsUnknownServers whether a JVM reports that has no profile but listens on a port
+   * @param brandedFor in a vendor's jar, the ids of the only profiles that may report; empty for
+   * all
+   * @param countsUnknownServers whether a server without a profile may report
    */
   public Precedence(
       Profiles profiles,
@@ -80,9 +80,9 @@ public final class Precedence {
 
   /**
    * Waits until a server that may report has started, and returns true. Returns false if a start is
-   * expected but has not come within a minute, or half an hour while a thread is starting a server.
-   * In a branded jar, a start is expected once the vendor's classes are loaded; otherwise, once a
-   * server that may not report is serving.
+   * expected but has not come a minute after this call, or up to half an hour while a thread is
+   * starting a server. A start is expected once another server is serving or, in a vendor's jar,
+   * once the vendor's classes are loaded.
    */
   public boolean awaitStart(Ticker ticker) throws IOException {
     var begin = ticker.nanos();
@@ -95,16 +95,16 @@ public final class Precedence {
         }
         due = ticker.nanos() + THREAD_POLL_INTERVAL;
       }
-      // Every further start of a server unparks this thread.
+      // Each start of a server unparks this thread, so a wait without a deadline is safe.
       ticker.parkUntil(isExpected ? due : Ticker.NEVER);
     }
     return true;
   }
 
   /**
-   * Returns the server that reports for this JVM. Blocks until a server has started and no server
-   * that outranks it can be expected any more. The wait normally counts from the first start, so
-   * that a chain of embedded servers does not add up its grace periods.
+   * Returns the server that reports for this JVM. Blocks until a server has started and no
+   * higher-ranking one is expected any more. The wait normally counts from the first start, so that
+   * the waits for a chain of embedded servers do not add up.
    */
   public Server choose(Ticker ticker) throws IOException {
     var waitingSince = Ticker.NEVER;
@@ -112,8 +112,8 @@ public final class Precedence {
     while (true) {
       var best = bestStartedServer();
       if (previousGuess != null && previousGuess != best) {
-        // The previous best server was only a guess (an unknown server, or a library such as
-        // Netty), so its successor gets a full grace period.
+        // The previous choice was only an unknown server or a library such as Netty, so restart the
+        // wait for higher-ranking servers.
         waitingSince = Ticker.NEVER;
       }
       previousGuess = best != null && isGuess(header(best)) ? best : null;
@@ -129,9 +129,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns the highest-ranking server that has started and may report, or null. If the process is
-   * a worker (a labeled service without a port), a framework's application without a port counts as
-   * started too.
+   * Returns the started server that would report now, or null. In a labeled service without a port,
+   * it first accepts the starts of frameworks that were rejected for having no port.
    */
   private @Nullable Server bestStartedServer() throws IOException {
     var best = candidate();
@@ -143,16 +142,15 @@ public final class Precedence {
   }
 
   /**
-   * Returns how many nanoseconds of the wait for a higher-ranking server count as over: a minute
-   * for a service without a port, which is recognized only after that time, and otherwise 0.
+   * Returns the nanoseconds to deduct from the wait for a higher-ranking server: a minute for a
+   * service without a port, which has run that long before it is recognized, and otherwise 0.
    */
   private static long alreadyWaited(Server server) {
     return server.isWorker() ? GRACE_PERIOD : 0;
   }
 
   /**
-   * Parks until the next check if a server that outranks {@code best} may still start: during the
-   * grace period, and after it for as long as a thread is busy starting such a server.
+   * Parks until the next check if a server that outranks {@code best} may still start.
    *
    * @param waitingSince when the wait began, in nanoseconds of the ticker
    * @return true if the choice must be made again, and false if {@code best} reports
@@ -172,7 +170,7 @@ public final class Precedence {
       ticker.parkUntil(ticker.nanos() + THREAD_POLL_INTERVAL);
       return true;
     }
-    // A higher-ranking server may have finished its start while the threads were inspected.
+    // Choose again (true) if the best server has changed while the threads were inspected.
     return best != candidate();
   }
 
@@ -214,8 +212,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns the highest-ranking server that has started, or else the highest whose classes are
-   * loaded; null if there is none. Servers that may not report are ignored.
+   * Returns the highest-ranking server that has started or, if none has, whose classes are
+   * instrumented; null if there is none. Servers that may not report are ignored.
    */
   public @Nullable Server highestKnown() throws IOException {
     var started = highest(true);
@@ -223,8 +221,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns the known products that a server runs as a part of: their code is the JVM's main class
-   * or has started the server, or their start script has set a system property.
+   * Returns the other known products that this server runs inside: their code is the JVM's main
+   * class or has started the server, or their start script has set a system property.
    */
   public List<ProfileHeader> owners(Server server) throws IOException {
     var classes = new ArrayList<>(server.starters());
@@ -253,8 +251,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns the JVM's main class, or an empty string for {@code java -jar}. The launcher's command
-   * begins with a class, with {@code MODULE/CLASS}, or with a jar.
+   * Returns the JVM's main class from the launcher's command; an empty string for {@code java
+   * -jar}, or if the command is unknown.
    */
   String mainClass() {
     var command = process.property("sun.java.command");
@@ -272,8 +270,8 @@ public final class Precedence {
   }
 
   /**
-   * Returns the name of a product that the vendor's jar is branded for and whose classes are
-   * loaded, if there is one.
+   * Returns the name of a product that this vendor's jar is built for, that may report, and whose
+   * classes are loaded; empty if there is none.
    */
   public Optional<String> brandedAndSeen() throws IOException {
     for (var id : brandedFor) {
@@ -320,9 +318,9 @@ public final class Precedence {
   }
 
   /**
-   * Returns whether the first server is the one that the setting {@code product} names, and the
-   * second has a profile that is not built in. The named server outranks some built-in profiles by
-   * id, which must not affect an operator's profiles with those ids.
+   * Returns whether the first header is that of the server named by the setting {@code product},
+   * and the second is not built in. The named server outranks some built-in profiles by id, but
+   * must not outrank an operator's profiles with those ids.
    */
   private boolean isNamedBesideCustom(ProfileHeader named, ProfileHeader other) {
     return named.id().equals(NamedServer.ID) && profiles.customIds().contains(other.id());

@@ -10,14 +10,12 @@ import java.util.jar.JarFile;
 
 /**
  * Recognizes the shells, clients and launchers that come with servers, such as {@code zkCli.sh}.
- * They may run for hours in a service's container, and so have its service label. A product's
- * servers listen on a port, so a JVM without a port whose main class is from that product's
- * packages is one of its tools.
+ * They may run for hours in a service's container, and must not be mistaken for a service without a
+ * port.
  */
 public final class ProductTools {
   /**
-   * The packages of launchers that wait for a server in another JVM, and that cannot be derived
-   * from any profile.
+   * The packages of launchers that only wait for a server in another JVM. No profile names them.
    */
   private static final List<String> LAUNCHERS =
       List.of("org.eclipse.jetty.start.", "org.glassfish.admin.");
@@ -25,7 +23,8 @@ public final class ProductTools {
   private ProductTools() {}
 
   /**
-   * Returns whether a JVM without a port runs a tool of a known product.
+   * Returns whether a JVM without a port runs a shell, client or launcher of a known product,
+   * judging by its main class.
    *
    * @param command the launcher's command: a class or a jar, then the arguments
    * @param classPath the class path, which is just that jar if the command names a jar

@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The profiles for this JVM: the built-in profiles and the operator's. Of the built-in profiles,
- * the agent reads only the index of hooks until it needs a whole profile. It reads the operator's
- * profiles at once, to report mistakes. They replace built-in profiles with the same id.
+ * The profiles for this JVM. A built-in profile is parsed only when the indexes do not suffice. The
+ * operator's profiles are read at once, to report mistakes, and replace built-in profiles with the
+ * same id.
  */
 public final class Profiles {
 
@@ -37,7 +37,7 @@ public final class Profiles {
   private final Map<String, Profile> operators;
   private final List<LogText> notes;
 
-  /** The setting {@code version}, used for a product whose profile reads no version. */
+  /** The setting {@code version}, reported for a product that states no version itself. */
   private final Optional<String> version;
 
   private final Map<String, ProfileHeader> headers = new ConcurrentHashMap<>();
@@ -58,18 +58,18 @@ public final class Profiles {
   /**
    * Reads the index of the built-in profiles' hooks, and the operator's profiles.
    *
-   * @param given files, or folders whose {@code .json} and {@code .jsonc} files are read
+   * @param given the operator's profile files, or folders of them
    */
   public static Profiles read(List<File> given) throws IOException, BadSetting {
     return read(given, Optional.empty(), Optional.empty());
   }
 
   /**
-   * Reads the index of hooks and the operator's profiles, and adds the profile of a server that
-   * only the settings name.
+   * Reads the index of the built-in profiles' hooks, and the operator's profiles.
    *
-   * @param named the generated profile for the setting {@code product}
-   * @param version the version to report for a product whose profile reads none
+   * @param named a further profile, generated for a server that only the setting {@code product}
+   * names
+   * @param version the version to report for a product that states none itself
    */
   public static Profiles read(List<File> given, Optional<Profile> named, Optional<String> version)
       throws IOException, BadSetting {
@@ -108,7 +108,10 @@ public final class Profiles {
     return ProfileHeaderLine.allWithoutLog(text(HEADERS));
   }
 
-  /** Returns log lines about problems in the operator's profiles that do not stop the agent. */
+  /**
+   * Returns a log line for each of the operator's profiles that replaces another of theirs with the
+   * same id.
+   */
   public List<LogText> notes() {
     return notes;
   }
@@ -126,10 +129,10 @@ public final class Profiles {
   }
 
   /**
-   * Returns the header (name, rank and the like) of the profile with this id. For a built-in
-   * profile, it usually comes from an index, which saves parsing the profile.
+   * Returns the header (name, rank and the like) of the profile with this id, if possible without
+   * parsing the profile.
    *
-   * @throws IOException when there is no such profile
+   * @throws IOException if there is no such profile
    */
   public ProfileHeader header(String id) throws IOException {
     var known = headers.get(id);
@@ -141,8 +144,7 @@ public final class Profiles {
   }
 
   /**
-   * Returns the headers of all profiles, for finding out which product this process belongs to. The
-   * built-in headers lack their {@code log} declarations.
+   * Returns the headers of all profiles. The built-in headers lack their {@code log} declarations.
    */
   public List<ProfileHeader> known() throws IOException {
     var all = known;
@@ -163,8 +165,8 @@ public final class Profiles {
   }
 
   /**
-   * Returns whether a built-in container's profile lists this profile as one of its parts, as they
-   * list Netty. An operator's replacement of the container's profile does not change that.
+   * Returns whether this profile is of a library that built-in containers are built on, such as
+   * Netty: the built-in profile of a container lists it among its parts.
    */
   boolean isFoundation(String id) throws IOException {
     for (var header : operators.isEmpty() ? known() : builtInHeaders()) {
@@ -183,7 +185,6 @@ public final class Profiles {
     return written == null ? get(id).header() : written;
   }
 
-  /** Returns the profile with this id, and throws if there is none or it cannot be read. */
   public Profile get(String id) throws IOException {
     var operators = this.operators.get(id);
     if (operators != null) {

@@ -14,11 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one server product in this JVM, as reported by its hooks. The server's threads
- * change it.
- *
- * <p>A start and a stop may come at the same time from two threads. Each holds this object's lock
- * for a few instructions and never waits inside, so that the later event wins.
+ * The state of one server product in this JVM, as its hooks report it on the server's threads. A
+ * start and a stop may race, so each briefly holds this object's lock, never waiting inside, and
+ * the later one wins.
  */
 public final class Server {
 
@@ -35,7 +33,10 @@ public final class Server {
 
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
 
-  /** Why a hook was not placed although its method exists, by the name of its capture. */
+  /**
+   * Why a hook was not placed although its method exists, by the name under which the hook
+   * captures.
+   */
   private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
 
   private volatile @Nullable WeakReference<Thread> firstThread;
@@ -92,8 +93,8 @@ public final class Server {
   }
 
   /**
-   * Records that a hook's method does not exist, so that fields which depend on its capture are
-   * absent.
+   * Records that a hook could not be placed in its loaded class, usually because the class lacks
+   * the method.
    */
   public void recordUnavailable(Hook hook) {
     add(hook, missed);
@@ -114,8 +115,8 @@ public final class Server {
   }
 
   /**
-   * Returns whether a loaded class lacks the method that would signal the server's start, and no
-   * other hook for the start is in place.
+   * Returns whether a hook for the server's start could not be placed in its loaded class, and no
+   * such hook is in place.
    */
   public boolean cannotDetectStart() {
     return lacksStartMethod() && !signalsStart(placed);
@@ -136,16 +137,16 @@ public final class Server {
   }
 
   /**
-   * Returns whether a hook's calls can ever be accepted. That is false only if the hook must come
-   * {@code after} another hook that is not in place.
+   * Returns false if a hook must come {@code after} another hook that is not in place so far, and
+   * otherwise true.
    */
   boolean couldBeDue(Hook hook) {
     return hook.requiredSlot().isEmpty() || haveSlot(placed, hook.requiredSlot());
   }
 
   /**
-   * Returns whether the server has signaled a start and, if its hook tracks listening sockets, one
-   * of them is still open. Always true for a labeled service without a port.
+   * Returns whether the server has signaled a start and, if that hook keeps a set of objects such
+   * as listening sockets, the set is not empty. Always true for a labeled service without a port.
    */
   boolean stillServes() {
     for (var hook : fired) {
@@ -176,8 +177,8 @@ public final class Server {
   }
 
   /**
-   * Records that a hook has fired and returns true. Returns false and records nothing if the hook
-   * must come after another hook that has not fired yet.
+   * Records that a hook has fired and returns true, unless the hook must follow another that has
+   * not fired yet.
    */
   public boolean acceptSignal(Hook hook) {
     if (lacksOneBefore(hook)) {
@@ -187,10 +188,7 @@ public final class Server {
     return true;
   }
 
-  /**
-   * Returns whether a hook's calls are accepted yet: the hook that must fire before it, if any, has
-   * fired.
-   */
+  /** Returns whether the hook that must fire before this one, if any, has fired. */
   public boolean isDue(Hook hook) {
     return !lacksOneBefore(hook);
   }
@@ -200,7 +198,9 @@ public final class Server {
   }
 
   /**
-   * Returns whether a class was instrumented which shows that this server may be about to start.
+   * Returns whether a class of this product was instrumented, so that the server may be about to
+   * start. Hooks for counters, for configurations, and those that must follow another hook do not
+   * count.
    */
   boolean isSeen() {
     for (var hook : placed) {
@@ -254,14 +254,14 @@ public final class Server {
     return missed;
   }
 
-  /** Returns whether this hook, or another hook of the same capture, has fired. */
+  /** Returns whether this hook, or another that captures under the same name, has fired. */
   public boolean hasCaptured(Hook hook) {
     return haveSlot(fired, hook.slot());
   }
 
   /**
-   * Records which classes have started the server, from the stack of the thread that signals its
-   * first start.
+   * Records the classes on the stack, and the current thread, as those that have started the
+   * server.
    */
   public void recordStarters(StackTraceElement[] stack) {
     var classes = new ArrayList<String>(stack.length);
@@ -304,7 +304,7 @@ public final class Server {
     return everStarted && (!other.everStarted || startedAt - other.startedAt < 0);
   }
 
-  /** Returns nanoseconds since the latest start, negative if none was seen. */
+  /** Returns the nanoseconds since the server's latest start; -1 if it has never started. */
   public long uptimeNanos() {
     return everStarted ? System.nanoTime() - startedAt : -1;
   }
@@ -315,9 +315,8 @@ public final class Server {
   }
 
   /**
-   * Records that the hook for the server's start has fired. After a stop, this is a restart within
-   * the JVM. While the server runs, nothing changes: it has only created one of its parts again, as
-   * ZooKeeper does after each election.
+   * Records that the server has started, or has restarted after a stop. Does nothing while the
+   * server runs: it has then only recreated a part, as ZooKeeper does after each election.
    */
   public void started() {
     started(System.nanoTime());
@@ -338,8 +337,8 @@ public final class Server {
   }
 
   /**
-   * Records that the process is a worker (a service without a port) that started at this value of
-   * {@link System#nanoTime}.
+   * Records that this server is a service without a port, and has started at this value of {@link
+   * System#nanoTime}.
    */
   public void startedAsWorker(long nanos) {
     isWorker = true;
@@ -347,24 +346,24 @@ public final class Server {
   }
 
   /**
-   * Returns whether the process has no port, and counts as a server because of its age and its
-   * service label.
+   * Returns whether the process has no port, and counts as a server because it has run for a while
+   * and a policy labels it as a service.
    */
   public boolean isWorker() {
     return isWorker;
   }
 
   /**
-   * Stores the latest start that a hook's condition rejected, in case this process turns out to be
-   * a worker (a service without a port).
+   * Stores the latest start that a hook's condition rejected, to accept it later if the process
+   * turns out to be a service without a port.
    */
   public void recordDeclinedStart(DeclinedStart start) {
     declined = start;
   }
 
   /**
-   * Counts the server as started if it never has and the method of a start hook still runs,
-   * although the hook's condition (such as having a port) rejected that call.
+   * Counts a server that has never started as started, if a start method whose call a hook's
+   * condition rejected is still running.
    */
   void acceptDeclinedStart() {
     var start = declined;
@@ -387,8 +386,8 @@ public final class Server {
   }
 
   /**
-   * Sets the reporting loop, which is notified of starts and stops from now on, and of a stop that
-   * has already happened.
+   * Sets the reporting loop, which is told of later starts and stops, and at once if the server is
+   * stopped now.
    */
   public synchronized void setLoop(TelemetryLoop loop) {
     this.loop = loop;

@@ -30,11 +30,11 @@ final class StartMethods {
   }
 
   /**
-   * Returns whether this version of the product has none of the methods that would signal its
-   * start.
+   * Returns whether this version of the product is known to have none of the methods that would
+   * signal its start.
    *
-   * @param isAlone whether no known server reports in this JVM; otherwise a missing class proves
-   *     nothing, and only a loaded class without the method does
+   * @param isAlone true if no known server reports in this JVM. Only then is a missing class
+   * evidence, and otherwise only a loaded class without the method
    */
   boolean areMissing(boolean isAlone, String mainClass) {
     var hasLoadedCode = server != null && server.hasLoadedCode();
@@ -46,9 +46,9 @@ final class StartMethods {
   }
 
   /**
-   * Returns whether the main class is from the same project (package prefix) as a class that
-   * signals the start. A product's profile may list code that also runs without it, as Pulsar's
-   * lists BookKeeper.
+   * Returns whether the main class has the same project prefix, such as {@code org.apache.pulsar.},
+   * as a class that signals the product's start. A profile may also list another project's code as
+   * its own, as Pulsar's lists BookKeeper.
    */
   private boolean isOfOneProject(String mainClass) {
     var names = mainClass.startsWith(APACHE) ? APACHE.length() : 0;

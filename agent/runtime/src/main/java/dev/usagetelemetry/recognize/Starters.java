@@ -6,7 +6,10 @@ import java.util.List;
 /** Finds out from thread stacks whether a server is starting, and which code has started it. */
 public final class Starters {
 
-  /** The packages of code that starts servers without being a server. */
+  /**
+   * The packages that may be on a starting server's stack without showing that an application
+   * embeds it: the JDK, this agent and Commons Daemon.
+   */
   private static final List<String> LAUNCHERS =
       List.of("java.", "jdk.", "sun.", "dev.usagetelemetry.", "org.apache.commons.daemon.");
 
@@ -16,8 +19,8 @@ public final class Starters {
 
   /**
    * Returns whether a server that has not started yet is starting: a thread is inside one of its
-   * hooked classes. Inspects only the threads that have loaded or started a server, since a dump of
-   * all threads would pause the host application.
+   * hooked classes. Only the threads that have loaded or started a server are inspected, since a
+   * full thread dump would pause the host application.
    */
   static boolean isStarting(Server server, Collection<Server> all) {
     if (server.hasEverStarted() || server.cannotDetectStart()) {
@@ -50,8 +53,8 @@ public final class Starters {
    */
   public static boolean isStandalone(Server server) {
     var stack = server.starters();
-    // Not standalone if the stack is empty or begins in the JDK: the server was not started on the
-    // main thread, so the stack does not show which code caused it.
+    // The stack is unknown, or its outermost frame is the JDK's, as on any thread but main. It then
+    // does not show which code started the server.
     if (stack.isEmpty() || stack.get(stack.size() - 1).startsWith("java.")) {
       return false;
     }

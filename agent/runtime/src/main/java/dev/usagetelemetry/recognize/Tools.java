@@ -2,8 +2,7 @@ package dev.usagetelemetry.recognize;
 
 /**
  * Recognizes what listens on a port without being a server: the JVM's own services, other agents,
- * build tools with their daemons, compilers, shells and IDEs. An agent that is configured in a base
- * image runs in all of them.
+ * build tools, compilers, shells and IDEs. An agent in a base image runs in all of them.
  */
 public final class Tools {
 
@@ -18,7 +17,8 @@ public final class Tools {
     "sun.instrument.",
     "jdk.internal.vm.VMSupport",
     "sun.nio.ch.PipeImpl",
-    // These Java agents listen on a thread of their own, after premain.
+    // These Java agents open their ports on a thread of their own, so no frame of premain
+    // identifies them.
     "io.prometheus.jmx.",
     "org.jolokia.",
     "org.jacoco.",
@@ -27,8 +27,8 @@ public final class Tools {
   };
 
   /**
-   * The prefixes of the main classes of tools, and of the names of the jars that tools are started
-   * from.
+   * The prefixes of the main classes and jar names of development tools, which never count as
+   * servers.
    */
   private static final String[] TOOLS = {
     "org.gradle.",
@@ -43,7 +43,7 @@ public final class Tools {
     "surefirebooter",
     "org.apache.tools.ant.",
     "com.google.devtools.build.",
-    "A-server.jar", // Bazel
+    "A-server.jar", // Bazel's server
     "xsbt.boot.",
     "sbt.",
     "sbt-launch",
@@ -85,15 +85,17 @@ public final class Tools {
   }
 
   /**
-   * Returns whether a JVM runs a tool.
+   * Returns whether a JVM runs a known development tool, such as a build tool, a compiler or an
+   * IDE.
    *
-   * @param command of the launcher: a class, {@code MODULE/CLASS} or a jar, then the arguments
+   * @param command the launcher's command: a class, {@code MODULE/CLASS} or a jar, then the
+   * arguments
    */
   public static boolean isTool(String command) {
     var jar = command.indexOf(".jar");
     var blank = command.indexOf(' ');
-    // A jar's path may contain spaces. So if the command begins with a path, the program's name
-    // includes everything through ".jar", and does not end at the first space.
+    // A jar's path may contain spaces. So if the command begins with an absolute or a Windows path,
+    // the program's name runs through ".jar".
     var first = blank < 0 ? command : command.substring(0, blank);
     var isPath = jar >= 0 && (first.indexOf('\\') >= 0 || first.startsWith("/"));
     var program = isPath ? command.substring(0, jar + ".jar".length()) : first;

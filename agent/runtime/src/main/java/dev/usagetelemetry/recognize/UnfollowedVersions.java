@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds known products in this JVM whose start the agent can never see, since their version has
- * none of the methods that would signal it. A product that could still start is not among them, and
- * neither is another kind of process of a version that has such a method.
+ * none of the methods that would signal it.
  */
 public final class UnfollowedVersions {
 
@@ -34,8 +33,7 @@ public final class UnfollowedVersions {
    * detects a start.
    *
    * @param reporting the server that reports, or null. If its rank is {@code PRODUCT}, the result
-   *     is empty, since other products are its libraries. If it is a framework or a container, a
-   *     product is listed only if the class that should signal its start is loaded
+   * is empty, since other products are its libraries
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();

@@ -20,17 +20,17 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * One reporting cycle: creates the message, logs it and sends it. Sends it only with consent, and
- * only if both the disclosure and this message went where a person can read them.
+ * One reporting cycle: creates the message, logs it and sends it. It sends only with consent, and
+ * only if both the startup notice about telemetry and this message were shown to the operator.
  */
 final class Cycle {
 
   /** Waits between two attempts to send, and reports whether the server still runs. */
   interface Pause {
     /**
-     * Waits until the given time.
+     * Waits until the given time, in nanoseconds of the ticker.
      *
-     * @return false if the server has stopped meanwhile; then nothing more may be sent
+     * @return false if the server has stopped meanwhile; then the message must not be sent
      */
     boolean until(long nanos);
   }
@@ -69,15 +69,15 @@ final class Cycle {
     Report whole = sender.report();
     Optional<String> keyRefusal = hasLoggedRefusedKey ? Optional.empty() : sender.keyRefusal();
     if (!pause.until(ticker.nanos())) {
-      // The server has stopped, so drop the message: its values may be those of a half-stopped
-      // server, and it could be sent from the ledger file later.
+      // The server has stopped, so the message may hold the values of a half-stopped server. Do not
+      // even record it, since a recorded message can be sent later.
       return;
     }
-    // Check consent again: creating the message takes time, and an opt-out in that time counts.
+    // Check consent again, since somebody may have opted out while the message was created.
     Consent consent = sender.consent();
     if (sender.isLastReportTooDetailed()) {
-      // Start over with the new restriction. The recursion ends, since settings can only become
-      // stricter, and have few levels.
+      // A setting now allows less detail than this message has, so create it again. The recursion
+      // ends, since settings only become stricter, in few steps.
       run(disclosed, pause);
       return;
     }
@@ -115,8 +115,8 @@ final class Cycle {
   }
 
   /**
-   * Logs a notice, such as an advisory, unless the ledger file (the local record of messages) shows
-   * that it was logged before. Returns whether it has been shown, now or earlier.
+   * Logs a notice, such as an advisory, unless a listener's record shows that it was logged before.
+   * Returns whether it has been shown, now or earlier.
    */
   private boolean logNotice(LogText notice) {
     var text = notice.body();
@@ -133,7 +133,7 @@ final class Cycle {
         .collect(Collectors.joining(", "));
   }
 
-  /** Logs once that nothing is collected any more, since the end date has come. */
+  /** Logs once that the collection's end date has come. */
   private void end(Consent.Over over) {
     if (!hasLoggedEnd) {
       hasLoggedEnd = log.info(LogLine.COLLECTION_ENDED.with(over.until().toString()));
@@ -143,8 +143,8 @@ final class Cycle {
   private CycleOutcome sendIfAllowed(
       Consent consent, boolean shown, Report report, Payload payload, Pause pause) {
     if (!shown && (consent instanceof Consent.Granted || consent instanceof Consent.NoEndpoint)) {
-      // Record "not shown" even without an endpoint: a command may later send messages from the
-      // ledger file, but only those that were shown to the operator.
+      // Record "not shown" even if no endpoint is set: a command can send recorded messages later,
+      // and must skip those that the operator never saw.
       return new CycleOutcome(Kind.NOT_SHOWN);
     } else if (!(consent instanceof Consent.Granted granted)) {
       return new CycleOutcome(withoutConsent(consent));
@@ -201,8 +201,7 @@ final class Cycle {
     long first = ticker.nanos();
     long next = first;
     for (int attempt = 1; pause.until(next); attempt++) {
-      // Check consent before each retry: the attempts go on for minutes, and an opt-out meanwhile
-      // counts.
+      // Check consent before each retry, since somebody may have opted out meanwhile.
       Consent now = attempt == 1 ? granted : sender.consent();
       if (!(now instanceof Consent.Granted)) {
         log.info(LogLine.NO_FURTHER_ATTEMPT.with(now.because()));

@@ -4,14 +4,14 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.report.Report;
 import java.time.Duration;
 
-/** Is notified of each message and its outcome, to keep a record such as the ledger file. */
+/** Is notified of each message and its outcome, to keep a local record such as the ledger file. */
 public interface CycleListener {
 
-  /** Called just before a message is sent, and not for a message that will not be sent. */
+  /** Called once before the first attempt to send a message. */
   default void sending(Report report, Consent.Granted consent) {}
 
   /**
-   * Called when an attempt to send has failed and another will follow.
+   * Called when an attempt to send has failed and another is planned.
    *
    * @param reason the failure in a few words, without host or file names
    * @param delay the time until the next attempt
@@ -19,17 +19,13 @@ public interface CycleListener {
   default void retrying(Report report, String reason, Duration delay) {}
 
   /**
-   * Returns whether this listener's record shows that the notice was logged before, even at an
-   * earlier start of the server.
+   * Returns whether this listener has a record that the notice was logged, even before a restart.
    */
   default boolean remembers(String notice) {
     return false;
   }
 
-  /**
-   * Called, before {@link #ended}, for a notice (such as a security advisory) that has been logged,
-   * now or at an earlier start.
-   */
+  /** Called for a notice, such as a security advisory, that has been logged, now or earlier. */
   default void noticed(String notice) {}
 
   /**
@@ -44,7 +40,6 @@ public interface CycleListener {
 
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception. In the log, {@code why} follows "not recorded:". */
     public NotRecorded(String why, Throwable cause) {
       super(why, cause);
     }

@@ -12,14 +12,16 @@ import java.util.Optional;
 public record CycleOutcome(Kind kind, String reason) {
 
   /**
-   * The outcome of a message. Each constant's text is a stored format, although it reads like
-   * English: ledger files hold it, and {@code ledger send} decides by it. Never change these texts.
+   * The outcome of a message. Never change the constants' texts: ledger files store them, and
+   * {@code ledger send} decides by them.
    */
   public enum Kind {
     SENT("sent"),
     FAILED("failed"),
     STOPPED("not sent: the server stopped"),
-    /** The disclosure or the message could not be shown, in a log or on standard error. */
+    /**
+     * The startup notice about telemetry or the message itself could not be shown to the operator.
+     */
     NOT_SHOWN("not sent: it could not be shown"),
     OPTED_OUT("not sent: opted out"),
     NOT_OPTED_IN("not sent: not opted in"),
@@ -47,8 +49,8 @@ public record CycleOutcome(Kind kind, String reason) {
   }
 
   /**
-   * Returns the outcome as a ledger file stores it: the kind's fixed text and any reason, such as
-   * {@code failed: status 500}.
+   * Returns the outcome as a ledger file stores it, such as {@code sent} or {@code failed: status
+   * 500}.
    */
   @Override
   public String toString() {

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 public interface MessageSender {
 
   /**
-   * Decides whether a message may be sent now. Call this before each message, since a server can
-   * opt out at any time.
+   * Decides whether a message may be sent now. Call it before each message, since an opt-out can
+   * come at any time.
    */
   Consent consent();
 
@@ -36,8 +36,8 @@ public interface MessageSender {
   Ids ids() throws IOException;
 
   /**
-   * Reads the server's {@code pseudonymKey} (the secret for hashing ids), and returns why the agent
-   * refuses it; empty if it is usable or there is none.
+   * Returns why the agent refuses the server's {@code pseudonymKey} (the secret for hashing ids);
+   * empty if the key is usable, absent or not needed.
    */
   default Optional<String> keyRefusal() throws IOException {
     return Optional.empty();
@@ -62,8 +62,8 @@ public interface MessageSender {
   }
 
   /**
-   * Returns whether any profile in use may mark a feature as deprecated. If not, there is nothing
-   * to poll for between two messages.
+   * Returns false if no profile in use marks a feature as deprecated, so that there is nothing to
+   * poll for between messages.
    */
   default boolean mayFindDeprecated() {
     return false;
@@ -77,10 +77,7 @@ public interface MessageSender {
     return List.of();
   }
 
-  /**
-   * Returns exactly what would be posted for a message. The log shows this payload, and {@link
-   * #send} sends it.
-   */
+  /** Returns exactly what {@link #send} would post for a message, so that the log can show it. */
   Payload payload(Consent.Granted consent, Report report);
 
   Outcome send(Consent.Granted consent, Payload payload);

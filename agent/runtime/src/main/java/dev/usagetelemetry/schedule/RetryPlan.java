@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * When to retry a message: there are at most 3 attempts, all started within 15 minutes or a quarter
- * of the interval, whichever is shorter. Then the agent waits for the next message.
+ * When to retry sending a message: at most 3 attempts in all, within a time window. The agent's
+ * window is 15 minutes or a quarter of the reporting interval, whichever is shorter.
  *
- * @param window the longest time between the start of the first attempt and the start of the last
+ * @param window the longest time between the starts of the first and the last attempt
  */
 public record RetryPlan(Duration window) {
 
@@ -21,14 +21,13 @@ public record RetryPlan(Duration window) {
   }
 
   /**
-   * Returns how long to wait before the next attempt. With a window of 15 minutes, this is 1 minute
-   * after the first attempt and 5 after the second, or longer if the endpoint asks for it.
+   * Returns how long to wait before the next attempt to send: a fifteenth of the window after the
+   * first attempt and a third after the second, or longer if the endpoint asks for it.
    *
    * @param made attempts made so far, at least 1
    * @param sinceFirst the time since the start of the first attempt
-   * @param retryAfterSeconds what the endpoint asked for
-   * @return empty if no attempt is left, or if the next would be after the window: the agent never
-   *     retries sooner than the endpoint wants
+   * @param retryAfterSeconds the delay that the endpoint asked for
+   * @return empty if no attempt is left, or if the next would start after the window
    */
   public Optional<Duration> delayAfter(
       int made, Duration sinceFirst, OptionalLong retryAfterSeconds) {

@@ -3,18 +3,17 @@ package dev.usagetelemetry.schedule;
 import java.time.Duration;
 
 /**
- * When messages are due: the first one some time after the start, then one at every interval. Times
- * count from the start and not from the previous message, so they do not drift. A machine that
- * slept for a week sends one message and not seven.
+ * When messages are due: the first some time after the server's start, then one at every interval.
+ * Times count from the start, so they do not drift, and missed messages are not made up for.
  *
  * @param shift added once, before the second message, so that nodes that restarted together stop
- *     reporting together
+ * reporting together
  */
 public record Schedule(Duration first, Duration interval, Duration shift) {
 
   /**
-   * The default time from the server's start to the first message. It is late enough that
-   * short-lived servers, above all in tests, never report.
+   * The default delay of the first message, long enough that short-lived servers, as in tests,
+   * never report.
    */
   public static final Duration FIRST = Duration.ofHours(1);
 
@@ -31,12 +30,12 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
   }
 
   /**
-   * Returns when to check for deprecated features again, in nanoseconds since the start. The pause
-   * is the delay of the first message or a quarter of {@code last}, whichever is longer, but
-   * between two seconds and an hour. So a vendor who tests with an early first message sees a
-   * deprecation soon.
+   * Returns when to check for deprecated features again. The pause is the first message's delay or
+   * a quarter of {@code last}, whichever is longer, but between two seconds and an hour. So a
+   * vendor who tests with an early first message sees a deprecation soon.
    *
-   * @param last nanoseconds from the start to the last check or message
+   * @param last the time of the last check or message; like the result, in nanoseconds since the
+   * server's start
    */
   long nextDeprecationCheckAfter(long last) {
     var pause = Math.max(MIN_CHECK_INTERVAL_NANOS, Math.max(first.toNanos(), last / 4));

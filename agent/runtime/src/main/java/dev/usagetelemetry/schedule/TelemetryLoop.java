@@ -13,12 +13,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main loop of the agent's thread. It shows the disclosure, then creates each message when it
- * is due, and in between looks for deprecated features in use. It sends nothing until the
- * disclosure has been shown.
+ * The main loop of the agent's thread. It shows the startup notice about telemetry, then creates
+ * each message when it is due, and in between looks for deprecated features in use.
  *
  * <p>{@link #serverStopped}, {@link #serverStarted} and {@link #requestConsentCheck} are called on
- * the server's own threads, and return at once.
+ * the server's threads, and return at once.
  */
 public final class TelemetryLoop implements Runnable {
 
@@ -28,8 +27,7 @@ public final class TelemetryLoop implements Runnable {
     final boolean last;
 
     /**
-     * When this period of running or being stopped began, in nanoseconds of the ticker. A message
-     * that is due after this time gets sent, even if late.
+     * When this period of running or being stopped began, in nanoseconds since the server's start.
      */
     final long began;
 
@@ -48,10 +46,16 @@ public final class TelemetryLoop implements Runnable {
   private final MessageSender sender;
   private final List<CycleListener> listeners;
 
-  /** Created with the first message, so that a server's start does not load its classes. */
+  /**
+   * Creates and sends each message. Null until the first is due, so that a server's start does not
+   * load its classes.
+   */
   private @Nullable Cycle cycle;
 
-  /** Whether the disclosure went where a person can read it. Used only by the loop's thread. */
+  /**
+   * Whether the startup notice about telemetry was shown to the operator. Used only by the loop's
+   * thread.
+   */
   private boolean disclosed;
 
   private int loggedIgnoredSettings;
@@ -64,8 +68,8 @@ public final class TelemetryLoop implements Runnable {
   private volatile @Nullable Thread runner;
 
   /**
-   * Creates the loop for a server that started when the ticker began. That may be a minute ago,
-   * since it can take that long to recognize the server.
+   * Creates the reporting loop. Time 0 of the ticker is the server's start, which may be minutes
+   * ago, since recognizing a server takes time.
    */
   public TelemetryLoop(
       Identity identity,
@@ -82,13 +86,13 @@ public final class TelemetryLoop implements Runnable {
     this.swallowed = swallowed;
     this.sender = sender;
     this.listeners = List.copyOf(listeners);
-    // Time 0 is the server's start, so a message that has become due since then is still sent.
+    // Begin at time 0, the server's start, so that a message that became due before this loop was
+    // created is still sent.
     this.phase = new Phase(true, false, 0);
   }
 
   /**
-   * Resumes reporting because the server has started again in this JVM. The schedule still counts
-   * from its first start.
+   * Resumes reporting because the server has started again in this JVM. The schedule is not reset.
    */
   public void serverStarted() {
     enter(new Phase(true, false, ticker.nanos()));
@@ -116,7 +120,10 @@ public final class TelemetryLoop implements Runnable {
         : Optional.empty();
   }
 
-  /** Makes {@link #run} return after the current cycle. */
+  /**
+   * Ends the loop for good: it makes no further attempt to send, and {@link #run} returns soon.
+   * Does not wait for that.
+   */
   public void end() {
     enter(new Phase(false, true, ticker.nanos()));
   }
@@ -168,7 +175,7 @@ public final class TelemetryLoop implements Runnable {
 
   /**
    * Returns when the first message after {@code after} is due, in nanoseconds since the server's
-   * start, which may be in the past; {@link Ticker#NEVER} while the server is stopped.
+   * start; {@link Ticker#NEVER} while the server is stopped.
    */
   private long nextDue(Phase now, long after) {
     return now.serving ? schedule.nextAfter(after) : Ticker.NEVER;
@@ -176,7 +183,8 @@ public final class TelemetryLoop implements Runnable {
 
   /**
    * Waits until the given time, and meanwhile checks consent and deprecated features when due.
-   * Returns false if the server has stopped or restarted, or the loop was ended.
+   * Returns true at that time, and false as soon as the server stops or restarts, or the loop is
+   * ended.
    */
   private boolean waitUntil(long nanos, Phase now) {
     while (phase == now && ticker.nanos() < nanos) {
@@ -197,8 +205,8 @@ public final class TelemetryLoop implements Runnable {
   }
 
   /**
-   * Checks consent only to store any opt-out. A failure is not logged, since the next message
-   * checks again and reports it.
+   * Checks consent only for the side effect of remembering any opt-out. A failure is not logged,
+   * since the next message checks again.
    */
   private void tryCheckConsent() {
     try {
@@ -209,8 +217,8 @@ public final class TelemetryLoop implements Runnable {
   }
 
   /**
-   * Logs the deprecated features that have come into use. This does not wait for the next message,
-   * which a server that restarts every night never reaches.
+   * Logs the deprecated features that have come into use. This runs between messages, since a
+   * server that restarts every night never reaches the next one.
    */
   private void tryLogDeprecatedFeatures() {
     try {
@@ -253,22 +261,21 @@ public final class TelemetryLoop implements Runnable {
   }
 
   /**
-   * Logs a failure, and the loop goes on. This includes errors: tomorrow, a missing class may be
-   * there, and memory may be free again. The failure's own message may contain anything and is not
-   * shown.
-   *
-   * <p>The loop ends only if somebody has overwritten the agent's jar.
+   * Logs the class of a failure, but not its message, which may contain anything. The loop goes on
+   * even after an {@code Error}, which may be gone tomorrow. Only if the agent's jar has become
+   * unreadable does this end the loop instead.
    */
   private void failed(Throwable failure, boolean wasDisclosing) {
     swallowed.note("a cycle", failure);
     if (SwallowedErrors.isOfAnUnreadableJar(failure)) {
-      // The class loader has already printed that the jar was overwritten. Only a restart of the
-      // server helps.
+      // The agent's jar is unreadable, which the class loader has already printed. End the loop,
+      // since only a restart of the server helps.
       end();
       return;
     }
     try {
-      // Choose the line inside the try block, since loading LogLine may fail for the same reason.
+      // Choose the line inside the try block, since even loading LogLine may fail, as when memory
+      // has run out.
       var line = wasDisclosing ? LogLine.DISCLOSURE_FAILED : LogLine.REPORT_FAILED;
       log.info(line.withKindOf(failure));
     } catch (Throwable outOfMemory) {

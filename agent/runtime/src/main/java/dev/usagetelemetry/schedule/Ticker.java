@@ -2,10 +2,7 @@ package dev.usagetelemetry.schedule;
 
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A clock that only goes forward, and a way to wait for it. Clock changes and daylight saving time
- * have no effect.
- */
+/** A monotonic clock in nanoseconds, and a way to wait for it. */
 public class Ticker {
 
   /** The deadline that makes {@link #parkUntil} wait until the thread is unparked. */
@@ -17,12 +14,11 @@ public class Ticker {
     this(0);
   }
 
-  /** Creates a ticker that starts as if it had been created that many nanoseconds ago. */
+  /** Creates a ticker whose time 0 was that many nanoseconds ago. */
   public Ticker(long nanosAgo) {
     this.origin = System.nanoTime() - nanosAgo;
   }
 
-  /** Returns nanoseconds since the ticker's origin; never goes back. */
   public long nanos() {
     return System.nanoTime() - origin;
   }

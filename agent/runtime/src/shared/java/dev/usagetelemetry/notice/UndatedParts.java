@@ -5,11 +5,9 @@ import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The components and libraries whose makers publish no dates for the end of support. The agent and
- * the collector both compile this class, so that the log and the page agree.
- *
- * <p>The list is fixed, and not derived from a downloaded file: a file that has lost the lines of
- * Tomcat must not make every Tomcat look supported.
+ * The libraries whose makers publish no dates for the end of support. The agent and the collector
+ * both compile this class, so that they agree. The list is fixed, since a downloaded file that has
+ * lost Tomcat's dates must not make every Tomcat look supported.
  */
 @NullMarked
 public final class UndatedParts {
@@ -32,8 +30,8 @@ public final class UndatedParts {
   private UndatedParts() {}
 
   /**
-   * Returns whether the maker of this component (by profile id) or library (by name) is known to
-   * publish no dates for the end of support. Ignores case.
+   * Returns whether the maker of this library is known to publish no dates for the end of support.
+   * Ignores case.
    */
   public static boolean contains(String idOrName) {
     return IDS.contains(idOrName.toLowerCase(Locale.ROOT));

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version that can be ordered with certainty among a product's releases, in Maven's order. A
- * commit id cannot be, and neither can a distributor's build, which may have fixes that its number
- * does not show (contributing/decisions/0032).
+ * A version that can be ordered with certainty among a product's releases, in Maven's order. That
+ * excludes a commit id and a distributor's build, which may have fixes that its number does not
+ * show (contributing/decisions/0032).
  */
 public final class PlacedVersion implements Comparable<PlacedVersion> {
 
@@ -71,8 +71,8 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
   }
 
   /**
-   * Parses the version that a server reports for itself. A version of only zeros yields empty too,
-   * since it is the placeholder for an unknown version or a build's default.
+   * Parses the version that a server reports; empty if it cannot be ordered among releases, or has
+   * only zeros, which is a placeholder.
    */
   public static Optional<PlacedVersion> ofServer(String text) {
     return of(text).filter(version -> Arrays.stream(version.parts, 0, MOST_NUMBERS).sum() != 0);
@@ -103,10 +103,7 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
     return firstDifference(line) >= line.length;
   }
 
-  /**
-   * Returns the release line that consists of this version's first numbers: 10.1 for two numbers of
-   * 10.1.30.
-   */
+  /** Returns this version cut to its first numbers: {@code line(2)} of 10.1.30 is 10.1. */
   public PlacedVersion line(int numbers) {
     return new PlacedVersion(this, numbers);
   }
@@ -117,8 +114,8 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
   }
 
   /**
-   * Returns whether this version may be {@code longer} cut short, as 10.1 for 10.1.30: it has fewer
-   * than three numbers, and {@code longer} begins with them.
+   * Returns whether this version may be {@code longer} cut short, as 10.1 for 10.1.30. Only a
+   * version of one or two numbers without a suffix can be.
    */
   public boolean mayStandFor(PlacedVersion longer) {
     return length < USUAL_NUMBERS && isBeginningOf(longer);
@@ -126,8 +123,8 @@ public final class PlacedVersion implements Comparable<PlacedVersion> {
 
   /**
    * Returns whether it is unclear if a range includes this version, because the version may be cut
-   * short, as 10.1 for 10.1.30, and the range begins or ends within 10.1.x. Three numbers are a
-   * whole version, unless {@code first} has more.
+   * short (10.1 for 10.1.30) and the range begins or ends within 10.1.x. A version of three numbers
+   * counts as cut short only if {@code first} has more.
    *
    * @param first the start of the range; null if it has none
    * @param end the end of the range; null if it has none
