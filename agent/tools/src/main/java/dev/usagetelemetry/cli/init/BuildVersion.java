@@ -26,8 +26,8 @@ final class BuildVersion {
           "Version");
 
   /**
-   * This attribute often has the version of a standard, or only the first two numbers of the
-   * release. So it is used only if the jar's file name has the same version.
+   * This manifest attribute often has the version of a standard, or only two numbers of the
+   * release. So it is used only if the jar's file name ends with the same version.
    */
   private static final String SPECIFICATION = "Specification-Version";
 
@@ -42,13 +42,13 @@ final class BuildVersion {
   }
 
   /**
-   * Returns the Maven artifact that the server's class belongs to. A shaded jar also has the {@code
-   * pom.properties} of its dependencies, and may have none of its own. So even a jar's only
-   * artifact must fit the class in some way.
+   * Guesses the Maven artifact of the server's class; empty if none fits. Even a jar's only
+   * artifact may not fit, because a shaded jar has the {@code pom.properties} of its dependencies.
    */
   Optional<MavenArtifact> artifact() {
     var artifacts = jar.artifacts().stream().filter(each -> isVersion(each.version())).toList();
-    // Guess from similar names only if the manifest has no version, which would be better evidence.
+    // Guess the artifact from weak clues only if the manifest has no version, which is better
+    // evidence.
     var guessable = manifestEntry().isPresent() ? List.<MavenArtifact>of() : artifacts;
     return Stream.of(
             artifacts.stream().filter(each -> isInGroupOf(each) && hasNameOf(each)),
@@ -77,8 +77,8 @@ final class BuildVersion {
   }
 
   /**
-   * Returns whether the artifact's name, or its first word, is a part of the class's full name. An
-   * example is {@code nanohttpd} for the class {@code NanoHTTPD}.
+   * Returns whether the artifact's name, or its first word, equals the simple name of the server's
+   * class or one segment of its package, ignoring case and punctuation.
    */
   private boolean isNamedAfterTheClass(MavenArtifact artifact) {
     var parts = Stream.of(className.split("\\.", -1)).map(BuildVersion::letters).toList();
@@ -86,28 +86,20 @@ final class BuildVersion {
         || wordsOf(artifact).limit(1).anyMatch(parts::contains);
   }
 
-  /**
-   * Returns whether the artifact seems to be a bundled dependency, because its name or group fits
-   * other packages of the jar than the server's.
-   */
   private boolean isBundled(MavenArtifact artifact) {
     return isOfOtherPackages(artifact)
         || (!isInGroupOf(artifact)
             && classesOfTheJar().anyMatch(name -> name.startsWith(artifact.group() + ".")));
   }
 
-  /**
-   * Returns whether the jar's file is named after the artifact, as in {@code server-1.2-all.jar} or
-   * {@code server.jar}.
-   */
   private boolean hasNameOf(MavenArtifact artifact) {
     return jar.name().startsWith(artifact.name() + "-" + artifact.version())
         || jar.name().equals(artifact.name() + ".jar");
   }
 
   /**
-   * Returns whether a word of the artifact's name is a package in the jar, but not a part of the
-   * server's class name.
+   * Returns whether a word of the artifact's name is an inner segment of a package in the jar, but
+   * does not occur in the full name of the server's class.
    */
   private boolean isOfOtherPackages(MavenArtifact artifact) {
     return wordsOf(artifact)
@@ -115,10 +107,6 @@ final class BuildVersion {
         .anyMatch(word -> classesOfTheJar().anyMatch(name -> name.contains("." + word + ".")));
   }
 
-  /**
-   * Returns whether all classes of the jar are in the product's own packages, so that the jar
-   * bundles no dependency.
-   */
   private boolean hasOneRootPackage() {
     var product = new Product(className, classes);
     return jar.artifacts().stream().noneMatch(this::isOfOtherPackages)

@@ -24,7 +24,7 @@ final class CallGraph {
 
   /**
    * A call of an abstract method with more implementations than this is not followed, because most
-   * of them would be irrelevant.
+   * would be irrelevant.
    */
   private static final int MAX_IMPLEMENTATIONS = 8;
 
@@ -34,7 +34,7 @@ final class CallGraph {
     this.classes = classes;
   }
 
-  /** Returns whether a method, directly or through its calls, opens a server socket. */
+  /** Returns whether a method seems to open a listening port, directly or through its calls. */
   boolean listens(MethodCode method) {
     return reaches(method, CallGraph::opensPort, MAX_DEPTH);
   }
@@ -48,7 +48,8 @@ final class CallGraph {
   }
 
   /**
-   * Returns whether a method runs an accept loop itself, and so returns only when the server stops.
+   * Returns whether a method, directly or through its calls, calls {@code accept} on a server
+   * socket. Such a method probably returns only when the server stops.
    */
   boolean acceptsClients(MethodCode method) {
     // A channel's accept() is often non-blocking, so it counts only in a method named serve, run or
@@ -91,8 +92,8 @@ final class CallGraph {
   }
 
   /**
-   * Returns the method that a call runs. For an abstract method, returns its implementations,
-   * unless there are too many.
+   * Returns the method that a call names, or the implementations of an abstract one. Empty for a
+   * call on a JDK class, or if there are too many implementations.
    */
   Stream<MethodCode> targetsOf(MethodName call) {
     if (classes.classFile(call.className()).isEmpty()) {
@@ -112,16 +113,15 @@ final class CallGraph {
   }
 
   /**
-   * Returns the declared or inherited method that runs if this call is made on an object of the
-   * named class.
+   * Returns the method that runs if this call is made on an object of the named class; empty if it
+   * is abstract or belongs to the JDK.
    */
   Optional<MethodCode> resolve(String className, MethodName call) {
     return methodsOf(className).filter(each -> hasSameSignature(each.name(), call)).findFirst();
   }
 
   /**
-   * Returns the methods with a body that a class declares or inherits from the server's own
-   * classes, the nearest class first.
+   * Returns the methods with a body of a class and then of its supertypes, except those of the JDK.
    */
   Stream<MethodCode> methodsOf(String className) {
     return classes.withSupers(className).stream()

@@ -12,13 +12,13 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Writes the {@code capture} part of the profile that {@code init} drafts: the hooks for the
- * server's start and stop, with comments that explain each guess.
+ * server's start and stop.
  */
 final class CaptureDraft {
 
   /**
    * Matches the names of methods that probably run when the server is up, such as {@code
-   * finishInitialization} and {@code onStarted}.
+   * onStarted}.
    */
   private static final Pattern RUNS_WHEN_UP =
       Pattern.compile("(finish|complete|after|on|notify).*(Init|Start|Ready|Online|Up).*");
@@ -36,7 +36,7 @@ final class CaptureDraft {
   }
 
   /**
-   * Returns the JSON of the capture that signals the start, preceded by any captures that it
+   * Returns the JSON of the profile's hook for the server's start, preceded by any hooks that it
    * depends on.
    */
   String start() {
@@ -74,8 +74,8 @@ final class CaptureDraft {
   private String startAt(MethodCode method, CharSequence keys) {
     var places =
         start.starts().stream()
-            // Suggest a method that opens a port but has no telling name only if it is the best
-            // candidate.
+            // A method whose only evidence is that it opens a port is not suggested as an
+            // alternative.
             .filter(each -> each.method().equals(method) || each.evidence() != Evidence.LISTENS)
             .map(each -> withOverloads(each.method()))
             .distinct()
@@ -114,10 +114,6 @@ final class CaptureDraft {
     return "\"server\": { \"on\": \"%s\", %s\"means\": \"started\" }".formatted(on, keys);
   }
 
-  /**
-   * Returns the JSON of the profile's hook for the server's stop, or empty if no stop method was
-   * found.
-   */
   Optional<String> stop() {
     var methods = start.isReturned() ? new ServerMethods(start.server(), classes) : starter;
     var stops = new StopSearch(methods, start.methodName()).stops();
@@ -148,8 +144,8 @@ final class CaptureDraft {
   }
 
   /**
-   * Returns whether all overloads of a method return a future. One hook covers them all, so a
-   * single overload is not enough.
+   * Returns whether all overloads of a method return a future. All must, because one hook covers
+   * them all.
    */
   private boolean returnsFuture(MethodCode method) {
     return starter.overloadsOf(method).stream()
@@ -164,9 +160,9 @@ final class CaptureDraft {
   }
 
   /**
-   * Returns whether the drafted profile must capture the server's instances to tell them from other
-   * classes that inherit the same start method. False if the method is static, or if a constructor
-   * calls it, since an instance is captured only when its constructor returns.
+   * Returns whether the start hook must be limited to instances of the server's class, because
+   * other classes inherit the same method. That is impossible if the method is static or a
+   * constructor calls it directly: an instance is recorded only when its constructor returns.
    */
   private boolean needsInstances(MethodCode method) {
     return starter.isShared(method)

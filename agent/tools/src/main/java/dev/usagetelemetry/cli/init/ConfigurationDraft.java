@@ -11,17 +11,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Drafts message fields for the booleans, sizes and enums of a server and of its configuration
- * objects.
+ * Drafts the section {@code configuration} of a profile's message from a server's booleans, numbers
+ * and enums.
  */
 final class ConfigurationDraft {
 
   static final String SECTION = "configuration";
 
   /**
-   * Matches the names of numbers that must not be drafted, such as ports, ids, times and secrets,
-   * because they could identify a server. It is applied to lowercase words with spaces between
-   * them.
+   * Matches the names of numbers, such as ports, ids, times and secrets, that {@code init} leaves
+   * out of a profile because they could identify a server. The name must be given as lowercase
+   * words with spaces.
    */
   private static final Pattern IDENTIFYING_NUMBER =
       Pattern.compile(
@@ -30,8 +30,8 @@ final class ConfigurationDraft {
               + "|.*(passw|secret|seed|salt|token).*");
 
   /**
-   * Matches the names of fields that hold a size or a limit. A numeric field with any other name is
-   * not drafted, because it may be a time or an address.
+   * Matches the names of numeric fields that hold a size or a limit. {@code init} ignores other
+   * numeric fields, because they may hold a time or an address.
    */
   private static final Pattern AMOUNT =
       Pattern.compile("_?(max|min|num)[A-Z].*|(?i:.*(size|limit|count|threads|capacity))");
@@ -45,8 +45,8 @@ final class ConfigurationDraft {
           "open|terminate|(.* )?(running|alive|serving|start(ed|ing)|stopp(ed|ing)|clos(ed|ing)|shutdown)_?");
 
   /**
-   * An enum with more constants is not drafted, because the author should choose which ones to
-   * send.
+   * {@code init} ignores an enum with more constants than this, because the profile's author should
+   * choose which ones to send.
    */
   private static final int MAX_TOKENS = 20;
 
@@ -57,8 +57,8 @@ final class ConfigurationDraft {
   }
 
   /**
-   * Returns the drafted fields, which may have duplicate keys. Those from getters come first,
-   * because getters change less often between versions.
+   * Returns the drafted message fields, which may have duplicate keys. Getters come before fields,
+   * because they change less often between versions.
    */
   List<DraftedField> fields(List<ValueSource> sources) {
     var found = new ArrayList<DraftedField>();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Drafts a count for each collection, map and array of a server. Each count gets its own section of
- * the message.
+ * Drafts message fields that count the elements of a server's collections, maps and object arrays.
+ * Each count gets its own section.
  */
 final class ContainerDraft {
 
@@ -37,8 +37,8 @@ final class ContainerDraft {
                   found.add(count(source, name, name, "the field " + name + " is a " + type));
                 }
               });
-      // Use only the server's own getters. Those of its parts often compute their result anew at
-      // each call.
+      // Use only the server's own getters. Those of the objects that it refers to often compute
+      // their result anew at each call.
       var isServer = source.kind() == ValueSource.Kind.SERVER;
       for (var getter : isServer ? source.getters() : List.<ClassShape.Method>of()) {
         var name = getter.name();

@@ -1,10 +1,9 @@
 package dev.usagetelemetry.cli.init;
 
 /**
- * One field of the profile that {@code init} drafts.
+ * One message field of the profile that {@code init} drafts.
  *
- * @param section the section of the message, or empty for a field at the top level
- * @param json the field's definition in the profile
+ * @param section the section of the message, or empty for the top level
  * @param comment what the guess is based on, or empty
  */
 record DraftedField(String section, String key, String json, String comment) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A method such as {@code startInstance} that the server's start method calls, and that another
- * class also calls directly. An embedded server often starts that way, so a hook on the outer start
+ * class also calls directly. An embedded server often starts that way, so a hook on the outer
  * method would miss it.
  *
  * @param place the inner method, as a hook names it
@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 record InnerStart(String place, String caller) {
 
-  /** Finds the inner start method that the method named {@code outer} calls, if there is one. */
+  /**
+   * Returns the inner start method that the server's method {@code outer} calls; empty unless
+   * another class calls it too, bypassing {@code outer}.
+   */
   static Optional<InnerStart> of(String outer, ClassShape server, ClassFiles classes) {
     var inner =
         calls(server.name(), outer::equals, server, classes).stream()
@@ -46,7 +49,10 @@ record InnerStart(String place, String caller) {
   }
 
   /**
-   * Returns the names of the server's instance methods that the selected methods of a class call.
+   * Returns the names of the server's instance methods and constructors that {@code className}
+   * calls directly.
+   *
+   * @param methods selects the calling methods by name
    */
   private static List<String> calls(
       String className, Predicate<String> methods, ClassShape server, ClassFiles classes) {

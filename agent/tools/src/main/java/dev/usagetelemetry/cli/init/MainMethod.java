@@ -17,16 +17,16 @@ import net.bytebuddy.jar.asm.Opcodes;
 final class MainMethod {
 
   /**
-   * The number of nested calls to follow. Launchers often go through a few methods that parse
-   * arguments and build the server.
+   * The number of nested calls to follow from {@code main}, since launchers often go through a few
+   * helper methods.
    */
   private static final int MAX_DEPTH = 4;
 
   private MainMethod() {}
 
   /**
-   * Returns the most likely server start among the calls of {@code main}. It is empty if there is
-   * no such call, or no {@code main}.
+   * Returns the call into another class by which {@code main} most likely starts the server; empty
+   * if there is none.
    */
   static Optional<ServerStart> startCalledBy(ClassShape launcher, ClassFiles classes) {
     var graph = new CallGraph(classes);
@@ -39,7 +39,9 @@ final class MainMethod {
                 .thenComparing(start -> likeliest(start).evidence()));
   }
 
-  /** Returns the classes whose methods {@code main} calls, directly called ones first. */
+  /**
+   * Returns the classes whose methods {@code main} calls directly or indirectly, the nearest first.
+   */
   static Stream<String> classesUsedBy(ClassShape launcher, ClassFiles classes) {
     return calls(launcher, classes).stream().map(MethodName::className).distinct();
   }
@@ -48,9 +50,6 @@ final class MainMethod {
     return start.starts().get(0);
   }
 
-  /**
-   * Returns the calls that {@code main} makes, directly or through other methods of the product.
-   */
   private static List<MethodName> calls(ClassShape launcher, ClassFiles classes) {
     var graph = new CallGraph(classes);
     var product = new Product(launcher.name(), classes);

@@ -8,29 +8,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Writes the {@code message} part of the profile that {@code init} drafts: the version, flags,
- * sizes, and the number of elements in each container.
- */
+/** Writes the {@code message} part of the profile that {@code init} drafts. */
 final class MessageDraft {
 
   private static final String NO_VERSION =
       "// the jar states no version: use \"members\" to find it, or \"brand --set version=\"\n";
 
   /**
-   * If the server's class offers fewer values than this, it is probably just a facade, and the
-   * objects that it refers to are searched too.
+   * If the server and its configuration yield fewer message fields than this, the server is
+   * probably a facade, and the objects that it refers to are searched too.
    */
   private static final int ENOUGH_VALUES = 4;
 
-  /** Limits the draft, because its author has to review and describe every field. */
+  /**
+   * The most configuration fields in a drafted profile, whose author has to review and describe
+   * each one.
+   */
   private static final int MAX_SETTINGS = 40;
 
   private static final int MAX_CONTAINERS = 20;
 
   /**
-   * Top-level keys that have a fixed meaning in a message. A container with such a name is not
-   * drafted.
+   * Top-level keys with a fixed meaning in a message, so {@code init} drafts no count for a
+   * collection with such a name.
    */
   private static final Set<String> TAKEN_KEYS =
       Set.of("version", "tag", "cluster", "gossip", ConfigurationDraft.SECTION);
@@ -45,9 +45,6 @@ final class MessageDraft {
     this.check = check;
   }
 
-  /**
-   * Returns the JSON members of {@code message}, each with its comment, without a final line break.
-   */
   String sections() {
     var search = new ValueSources(start.server(), classes);
     var sources = search.serverAndSettings();

@@ -9,8 +9,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 final class Product {
 
   /**
-   * Captures the root package of a class: its first two parts, or its first three below an
-   * organization with many projects, such as {@code org.apache}.
+   * Captures the root package of a class with its final dot: the first two segments, or three for
+   * an organization with many projects, such as {@code org.apache}.
    */
   private static final Pattern ROOT_PACKAGE =
       Pattern.compile(
@@ -36,8 +36,8 @@ final class Product {
   }
 
   /**
-   * Returns the only concrete class that implements an interface. Returns the type itself if it is
-   * a class, or if it has no or several implementations.
+   * Returns an interface's only concrete implementation. Returns the type itself if it is a class,
+   * or has no or several implementations.
    */
   static ClassShape onlyImplementationOf(ClassShape type, ClassFiles classes) {
     if (!type.isInterface()) {

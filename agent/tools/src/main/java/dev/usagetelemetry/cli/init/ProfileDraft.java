@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Drafts a first profile from a server's class: where the server starts and stops, its version, its
- * flags and its containers. It includes only guesses that {@code check} accepts.
+ * Drafts a first profile from a server's class, for the command {@code init}. It includes only
+ * guesses that {@code check} accepts.
  */
 public final class ProfileDraft {
 
@@ -39,10 +39,9 @@ public final class ProfileDraft {
   /**
    * Returns the text of the drafted profile.
    *
-   * @param className the server's class, or a main class that starts the server
+   * @param className the server's class, or a main class that starts it
    * @param places the server's jars and folders
-   * @throws Command.Failed if the class does not exist, or has no method that could start the
-   *     server
+   * @throws Command.Failed if the class does not exist, or nothing seems to start the server
    */
   public static String of(String className, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);
@@ -66,8 +65,8 @@ public final class ProfileDraft {
   }
 
   /**
-   * Returns the most likely start that {@code check} accepts as a hook. It skips, for example, the
-   * static forwarder of a Scala object.
+   * Returns the most likely server start for which {@code check} accepts a hook. That rules out,
+   * for example, the static forwarder of a Scala object.
    */
   private static Optional<ServerStart> hookableStart(ClassShape named, ClassFiles classes) {
     var ofScalaObject = classes.find(named.name() + "$");
@@ -80,8 +79,8 @@ public final class ProfileDraft {
   }
 
   /**
-   * Returns the JSON of the hooks for the server's start and stop. The stop is left out if none was
-   * found or {@code check} rejects it, as for a generated method.
+   * Returns the JSON of the hooks for the server's start and, if one is found that {@code check}
+   * accepts, its stop. It rejects a generated method, for example.
    */
   private static String captures(CaptureDraft draft, ClassFiles classes) {
     var start = draft.start();
@@ -101,8 +100,8 @@ public final class ProfileDraft {
   }
 
   /**
-   * Returns a hint such as ", such as a.B" at a class that can start the server: a subtype of the
-   * named class, or a class that its {@code main} uses. Returns an empty string if there is none.
+   * Returns a text such as ", such as a.B" that suggests a class to use instead of {@code named},
+   * or an empty string if no related class seems to start a server.
    */
   private static String candidate(ClassShape named, ClassFiles classes) {
     return Stream.concat(

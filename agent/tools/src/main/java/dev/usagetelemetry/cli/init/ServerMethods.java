@@ -12,8 +12,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
 /**
- * The declared and inherited methods of a server's class, and the calls among them. {@code init}
- * searches these methods for the server's start and stop.
+ * The declared and inherited methods of a server's class, which {@code init} searches for the
+ * server's start and stop.
  */
 final class ServerMethods {
 
@@ -48,8 +48,8 @@ final class ServerMethods {
   }
 
   /**
-   * Returns the methods, those of the nearest class first. Overridden and synthetic methods are
-   * left out.
+   * Returns the methods of the server's class, then those inherited from outside the JDK. It omits
+   * constructors and abstract, overridden and synthetic methods.
    */
   List<MethodCode> all() {
     return methods;
@@ -62,12 +62,15 @@ final class ServerMethods {
         .toList();
   }
 
-  /** Returns the server's own methods that a method may call directly. */
+  /** Returns the server's methods that {@code caller} may call directly on its own class. */
   Stream<MethodCode> calledBy(MethodCode caller) {
     return ownAmong(caller.calls(), caller);
   }
 
-  /** Returns the server's own methods that a method calls directly and unconditionally. */
+  /**
+   * Returns the server's methods that {@code caller} calls directly and unconditionally on its own
+   * class.
+   */
   Stream<MethodCode> alwaysCalledBy(MethodCode caller) {
     return ownAmong(caller.certainCalls(), caller);
   }
@@ -88,8 +91,8 @@ final class ServerMethods {
   }
 
   /**
-   * Returns whether a method is inherited from a class that unrelated classes extend too, such as a
-   * framework's base class for all components. A hook in that method would fire for all of them.
+   * Returns whether the server inherits a method from a type that unrelated classes extend too,
+   * such as a framework's base class. A hook there would fire for all of them.
    */
   boolean isShared(MethodCode method) {
     return classes.subtypesOf(method.name().className()).stream()

@@ -12,16 +12,14 @@ import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Describes how {@code init} thinks that a server starts: through a method of the class that the
- * user has named, through a method of another class that its {@code main} calls, or through a
- * constructor.
+ * The guess of {@code init} at how a server starts.
  *
  * @param named the class that the user has named
  * @param starter the methods of the class that has the start method
- * @param starts the candidates for the start method, the most likely one first. It is empty if a
- *     constructor starts the server.
- * @param server the class of the object to capture
- * @param isReturned whether the start method returns that object, instead of being called on it
+ * @param starts the possible start methods, the most likely first; empty if a constructor starts
+ * the server
+ * @param server the class of the server object
+ * @param isReturned whether the start method returns that object
  */
 record ServerStart(
     ClassShape named,
@@ -31,8 +29,8 @@ record ServerStart(
     boolean isReturned) {
 
   /**
-   * Finds the start in the named class, or among the calls of its {@code main}. It is empty if no
-   * method or constructor looks like a start.
+   * Guesses how the server starts, from the named class or the calls of its {@code main}; empty if
+   * nothing looks like a start.
    */
   static Optional<ServerStart> of(ClassShape named, ClassFiles classes) {
     var own = inClass(named, classes);
@@ -47,8 +45,8 @@ record ServerStart(
   }
 
   /**
-   * Finds the start among the methods and constructors of this class, without following its {@code
-   * main}.
+   * Guesses which method or constructor of this class starts the server, without following its
+   * {@code main}; empty if none seems to.
    */
   static Optional<ServerStart> inClass(ClassShape shape, ClassFiles classes) {
     var methods = new ServerMethods(shape, classes);
@@ -64,7 +62,8 @@ record ServerStart(
       return Optional.of(
           new ServerStart(shape, methods, starts, returned.orElse(shape), returned.isPresent()));
     }
-    // A class with a stop method but no start method is probably started by its constructor.
+    // Without a start method, the constructor counts as the start if it starts something or the
+    // class has a stop method.
     var isServer =
         !shape.isInterface()
             && (search.constructorStartsSomething()
@@ -75,8 +74,8 @@ record ServerStart(
   }
 
   /**
-   * Returns the class of the object that a method returns. It is empty for a JDK class or a future,
-   * which cannot be the server.
+   * Returns a method's return type, replacing an interface with its implementation if it has only
+   * one. Empty for void, primitives, arrays, JDK classes and futures, which cannot be the server.
    */
   static Optional<ClassShape> resultOf(MethodCode method, ClassFiles classes) {
     var result = ServerMethods.resultOf(method);
@@ -86,9 +85,9 @@ record ServerStart(
   }
 
   /**
-   * Returns whether the start method is called {@code start}, {@code startup} or {@code
-   * startServer}, and has a server object to capture. A vaguer name is not enough, because a mere
-   * launcher also has methods such as {@code run}.
+   * Returns whether the start method has a usual name such as {@code start}, and is called on a
+   * server object or returns one. A vaguer name is not enough, because a mere launcher also has
+   * methods such as {@code run}.
    */
   private boolean isClearlyItsOwn() {
     return isAtLeast(Evidence.USUAL_NAME) && hasObject();
@@ -102,14 +101,13 @@ record ServerStart(
     return !isConstruction() && starts.get(0).evidence().compareTo(evidence) <= 0;
   }
 
-  /** Returns whether the start method is in another class than the one that the user has named. */
   boolean isElsewhere() {
     return !named.name().equals(starter.server().name());
   }
 
   /**
-   * Returns this guess, followed by copies that lack the first one, two, ... candidate start
-   * methods, to try in turn. There are no copies if the start method returns the server.
+   * Returns this guess and then its fallbacks, each of which drops one more candidate start method
+   * from the front. There are no fallbacks if the start method returns the server.
    */
   Stream<ServerStart> withEachCandidateFirst() {
     return IntStream.range(0, isReturned ? 1 : Math.max(starts.size(), 1))
@@ -117,7 +115,6 @@ record ServerStart(
         .map(rest -> new ServerStart(named, starter, rest, server, isReturned));
   }
 
-  /** Returns the name of the most likely start method, or {@code <init>} for a constructor. */
   String methodName() {
     return isConstruction() ? "<init>" : starts.get(0).method().name().name();
   }

@@ -20,14 +20,17 @@ final class StartSearch {
     USUAL_NAME,
     /** The method opens a port, and has a name such as {@code startListening} or {@code bind}. */
     LISTENS_AND_SAYS_SO,
-    /** The method opens a port, and has a name such as {@code run} or {@code init}. */
+    /**
+     * The method opens a port or accepts connections, and has a name such as {@code run} or {@code
+     * init}.
+     */
     LISTENS_WITH_VAGUE_NAME,
     /**
-     * The method has a name such as {@code doStart}, or its name begins like a start and it starts
-     * a thread or a service.
+     * The method opens no port that we can see, but has a name such as {@code doStart}, or has one
+     * such as {@code startWorkers} and calls a {@code start} method.
      */
     TELLING_NAME,
-    /** The method is public and opens a port, whatever its name is. */
+    /** The method is public and opens a port, but its name does not suggest a start. */
     LISTENS,
     VAGUE_NAME
   }
@@ -57,8 +60,8 @@ final class StartSearch {
       Pattern.compile("(start|bind|listen|boot|launch)([A-Z].*)?");
 
   /**
-   * Matches the parameter types that describe an address. A {@code bind} or {@code serve} with only
-   * such parameters starts listening, and does not handle a request.
+   * Matches the parameter types of an address. A {@code bind} or {@code serve} method with only
+   * such parameters is not taken for a request handler.
    */
   private static final Pattern ADDRESS =
       Pattern.compile("int|boolean|java\\.lang\\.String(\\[])?|java\\.net\\.\\w*Address");
@@ -75,7 +78,6 @@ final class StartSearch {
     return rankOfName(method) < Integer.MAX_VALUE || BEGINS_LIKE_A_START.matcher(method).matches();
   }
 
-  /** Returns the methods that may start the server, the most likely one first. */
   List<Candidate> candidates() {
     var found = new ArrayList<Candidate>();
     for (var method : methods.all()) {
@@ -99,8 +101,8 @@ final class StartSearch {
 
   /**
    * Returns the server's own override, such as {@code doStart()}, that a framework's shared {@code
-   * start()} calls. That override is the better hook, because {@code start()} runs for all
-   * components of the framework.
+   * start()} calls, if there is one. It is the better hook, because {@code start()} runs for all of
+   * the framework's components.
    */
   private Optional<Candidate> ownPartOf(MethodCode start, List<Candidate> all) {
     var called = methods.isShared(start) ? methods.calledBy(start).toList() : List.<MethodCode>of();
@@ -156,10 +158,6 @@ final class StartSearch {
     return methods.constructors().stream().anyMatch(graph::listens);
   }
 
-  /**
-   * Returns whether any constructor of the server directly calls a method such as {@code start} or
-   * {@code listen}.
-   */
   boolean constructorStartsSomething() {
     return methods.constructors().stream()
         .flatMap(constructor -> constructor.calls().stream())

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Finds the methods to hook for a server's stop. Every way of stopping the server must pass through
- * one of them. A method that closes only a part, such as one connection, must not be chosen,
- * because its hook would end the messages of a running server.
+ * Finds the methods to hook for a server's stop, so that every way of stopping passes through one.
+ * It avoids methods that close only a part, such as one connection, because a hook there would end
+ * a running server's messages.
  */
 final class StopSearch {
 
@@ -27,8 +27,8 @@ final class StopSearch {
       Pattern.compile("(?i)(do|finalize|internal|service)?(" + VERBS + ")(Internal|Impl|0)?");
 
   /**
-   * Matches the parameter types that say how to stop, such as a timeout. A first parameter of any
-   * other type may name a single part to stop.
+   * Matches the parameter types that say how to stop a server, such as a timeout. A stop method
+   * with another first parameter may stop only one part.
    */
   private static final Pattern OPTION =
       Pattern.compile("boolean|int|long|java\\.time\\.Duration|java\\.lang\\.Throwable|.*Mode");
@@ -36,15 +36,14 @@ final class StopSearch {
   private final ServerMethods methods;
   private final String start;
 
-  /** Creates the search for a server whose start hook is in the method named {@code start}. */
   StopSearch(ServerMethods methods, String start) {
     this.methods = methods;
     this.start = start;
   }
 
   /**
-   * Returns the methods to hook for the server's stop: one that all ways of stopping pass through
-   * if there is one, or else several. Empty if none is found.
+   * Returns the methods to hook for the server's stop, preferably a single one that all ways of
+   * stopping pass through; empty if none is found.
    */
   List<MethodCode> stops() {
     var named =
@@ -73,8 +72,9 @@ final class StopSearch {
   }
 
   /**
-   * Returns whether a public method such as {@code bind} calls this stop method to close the
-   * previous port. A hook there would signal a stop while the server is still running.
+   * Returns whether a public method that opens a port, other than the server's start, always calls
+   * this stop method, as a {@code bind} may to close the previous port. A hook there would signal a
+   * stop while the server still runs.
    */
   private boolean isPartOfListening(MethodCode stop) {
     return methods.all().stream()

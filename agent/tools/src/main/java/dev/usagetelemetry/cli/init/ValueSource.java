@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * An object from which the drafted profile may read values: the server, one of its configuration
- * objects, or one of its parts.
+ * An object from which the drafted profile may read values, such as the server or its
+ * configuration.
  *
  * @param path the expression that gives the object, such as {@code server.getConfig()}
- * @param name the name of the member that holds the object, or empty for the server
+ * @param name the field or property that holds the object, or empty for the server
  * @param getters its methods without parameters and without side effects
- * @param fields the signature of each of its fields, by name
+ * @param fields the signature of each instance field, by name
  */
 record ValueSource(
     Kind kind,
@@ -27,13 +27,16 @@ record ValueSource(
      * often lack the prefix {@code get}.
      */
     SETTINGS,
-    /** Any other object of the product's own classes that the server refers to. */
+    /**
+     * An object of one of the product's classes that the server refers to, and that is not
+     * configuration.
+     */
     PART
   }
 
   /**
-   * Returns the message key for a getter or field of this object. Unless the object is the server
-   * or its configuration, its name is the prefix, as in {@code poolMaxSize}.
+   * Returns the message key for a getter or field of this object. For the kind {@code PART}, the
+   * object's name is a prefix, as in {@code poolMaxSize}.
    */
   String nameFor(String member) {
     var own = ProfileNames.property(member);

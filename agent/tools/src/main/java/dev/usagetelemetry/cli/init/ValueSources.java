@@ -14,12 +14,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Finds the objects from which a drafted profile reads its values: the server, its configuration
- * objects, and its parts.
+ * Finds the objects from which a drafted profile reads values, such as the server and its
+ * configuration.
  */
 final class ValueSources {
 
-  /** Matches the name of a class that holds configuration, such as {@code ServerConfig}. */
   private static final Pattern HOLDS_SETTINGS =
       Pattern.compile(".*[.$][^.$]*(Config|Conf$|Setting|Options)[^.$]*");
 
@@ -45,15 +44,10 @@ final class ValueSources {
     return search(false);
   }
 
-  /**
-   * Returns the server, its configuration objects, and the other objects of the product that the
-   * server refers to directly.
-   */
   List<ValueSource> withParts() {
     return search(true);
   }
 
-  /** A getter or a field that refers to another object. {@code step} is how a profile writes it. */
   private record Reference(String step, String name, String type) {}
 
   private List<ValueSource> search(boolean takesParts) {
@@ -84,7 +78,7 @@ final class ValueSources {
   }
 
   /**
-   * Returns the references from an object to others. Getters come first, because they change less
+   * Returns an object's getters and then its fields. Getters come first, because they change less
    * often between versions.
    */
   private static List<Reference> referencesIn(ValueSource source) {
@@ -106,8 +100,8 @@ final class ValueSources {
     var getters = new ArrayList<ClassShape.Method>();
     var fields = new TreeMap<String, String>();
     for (var declaring : classes.withSupers(shape.name())) {
-      // Skip members that are inherited from a framework, because they say nothing about the
-      // product.
+      // Skip members inherited from a framework, which say nothing about the product, except in a
+      // configuration object.
       if (declaring.equals(shape)
           || product.has(declaring.name())
           || (kind == Kind.SETTINGS && !classes.isJdk(declaring.name()))) {

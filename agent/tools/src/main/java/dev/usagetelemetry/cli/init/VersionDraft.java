@@ -13,18 +13,14 @@ import java.util.stream.Stream;
 
 /**
  * Drafts the field {@code version} of a profile. It prefers the version that the build has written
- * into the jar, because a getter or a constant may just as well give the version of a protocol or a
- * dependency.
+ * into the jar, because a getter or a constant may give that of a protocol or a dependency.
  */
 final class VersionDraft {
 
   private static final List<String> VERSIONS =
       List.of("getVersion", "version", "getProductVersion", "getServerVersion");
 
-  /**
-   * Matches the names of classes that usually hold a version, such as {@code Constants}, {@code
-   * KafkaVersion} and {@code BuildInfo}.
-   */
+  /** Matches the names of classes that usually hold a version, such as {@code BuildInfo}. */
   private static final Pattern TELLS_VERSION =
       Pattern.compile(".*\\.(Constants|\\w*Version(Info)?|Build(Info)?)");
 
@@ -46,7 +42,6 @@ final class VersionDraft {
     this.own = start.named();
   }
 
-  /** Returns the drafted field {@code version}, or empty if no source of the version was found. */
   Optional<DraftedField> field() {
     var build = new BuildVersion(own.name(), classes);
     var artifact = build.artifact();
@@ -83,9 +78,8 @@ final class VersionDraft {
   }
 
   /**
-   * Returns the expression that reads the product's manifest. It names the product's class if the
-   * start hook is in another class, because {@code manifest('...')} alone would read that other
-   * class's jar.
+   * Returns the profile expression that reads an attribute of the product's manifest. It names the
+   * product's class if the start hook is in another class, whose jar would otherwise be read.
    */
   private String manifest(String entry) {
     var hooked =
@@ -98,8 +92,8 @@ final class VersionDraft {
   }
 
   /**
-   * Returns an expression for a version getter or field of the server's class. Members that are
-   * inherited from a framework are ignored.
+   * Returns a profile expression for a version getter or field of the server's class, ignoring
+   * those inherited from a framework.
    */
   private Optional<String> inServer() {
     var server = start.server();
@@ -125,8 +119,8 @@ final class VersionDraft {
   }
 
   /**
-   * Returns an expression for each string constant of a class with a name such as {@code VERSION}
-   * or {@code MOQUETTE_VERSION}.
+   * Returns a profile expression for each of the class's string fields named {@code VERSION} or
+   * {@code PREFIX_VERSION}.
    */
   private static List<String> constants(ClassShape shape) {
     return shape.fields().entrySet().stream()
@@ -139,9 +133,8 @@ final class VersionDraft {
   }
 
   /**
-   * Returns whether an expression seems to give the version of other software. That is so if its
-   * class is in an unrelated package, as a copied library is, or if its constant is named after
-   * something else.
+   * Returns whether the profile expression {@code way} seems to give the version of other software,
+   * such as a copied library, going by its package or its constant's name.
    */
   private boolean isOfSomethingElse(String way) {
     var of = way.replaceFirst("^static\\((.*)\\.[^.]*\\)\\..*", "$1.");
@@ -150,9 +143,9 @@ final class VersionDraft {
   }
 
   /**
-   * Returns whether a constant may be the version of a protocol or a dependency, such as {@code
-   * PG_COMPATIBLE_VERSION}: its prefix does not occur in the name of the server's class. False for
-   * a method call.
+   * Returns whether the expression {@code way} reads a constant such as {@code
+   * PG_COMPATIBLE_VERSION}, whose prefix is not in the full name of the server's class, and so may
+   * name a protocol or a dependency.
    */
   private boolean isNamedOtherwise(String way) {
     var words = way.replaceFirst(".*\\.", "").replaceFirst("_?VERSION$", "").replace("_", "");
@@ -160,8 +153,8 @@ final class VersionDraft {
   }
 
   /**
-   * Returns expressions for the static version members of the product's classes with names such as
-   * {@code Version} or {@code BuildInfo}.
+   * Returns up to {@link #MAX_VERSIONS} profile expressions that read a static version member of a
+   * class such as {@code Version} or {@code BuildInfo}.
    */
   private List<String> versionsInOtherClasses() {
     return classes.names().stream()

@@ -46,10 +46,7 @@ final class EntryShape {
     return list.isArray() && list.valueStream().allMatch(JsonNode::isString);
   }
 
-  /**
-   * Returns whether a message has only objects and scalars. The agent never sends an array or a
-   * null.
-   */
+  /** Returns whether a message has no array and no null at any depth. The agent sends neither. */
   private static boolean hasValues(JsonNode part) {
     return part.isObject()
         ? part.valueStream().allMatch(EntryShape::hasValues)

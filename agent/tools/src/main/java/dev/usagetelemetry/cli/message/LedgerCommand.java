@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The command {@code ledger}, which verifies, shows or sends the messages that the agent has
- * recorded in a ledger file.
+ * The command {@code ledger}, which verifies, shows or sends the messages in the agent's ledger
+ * file.
  */
 @picocli.CommandLine.Command(
     name = "ledger",

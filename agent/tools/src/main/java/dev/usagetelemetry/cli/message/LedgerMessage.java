@@ -13,14 +13,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One message in a ledger, combined from its two lines. The agent writes one line before sending,
- * and one line with the outcome. It never writes a second outcome.
+ * One message in a ledger. A message that the agent tries to send has two lines, one before sending
+ * and one with the outcome, which are combined here.
  *
  * @param outcome empty if the JVM ended before the outcome was known
- * @param fields the name of the message's set of fields, or empty in older ledgers
- * @param optOuts the opt-out variables of the product that made the message, or empty in older
- *     ledgers
- * @param contradiction how the message's lines contradict each other, or empty if they agree
+ * @param fields the hash that names the message's set of fields; empty in older ledgers
+ * @param optOuts the names of the product's opt-out variables; empty in older ledgers
+ * @param contradiction how the message's lines contradict each other, or empty
  */
 record LedgerMessage(
     String time,
@@ -82,8 +81,8 @@ record LedgerMessage(
   }
 
   /**
-   * Merges a later line with the same id into this message. That line must have only the outcome,
-   * and anything else is recorded as a contradiction.
+   * Adds the outcome from a later ledger line with the same id. A second outcome, a second message
+   * or another profile is recorded as a contradiction.
    */
   private LedgerMessage merge(LedgerMessage second) {
     var says =
@@ -106,8 +105,8 @@ record LedgerMessage(
   }
 
   /**
-   * Returns whether {@code ledger send} may send this recorded message: sending it failed, was
-   * interrupted or had no endpoint. False for any other outcome, such as sent or opted out.
+   * Returns whether {@code ledger send} may send this message, which it may only if the agent's
+   * sending failed, was interrupted or had no endpoint.
    */
   boolean mayBeSent() {
     return outcome.isEmpty()

@@ -14,16 +14,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders a ledger as one self-contained HTML page. The page shows each day's messages, what has
- * changed between them, and what the fields mean.
+ * Renders a ledger as one self-contained HTML page, with each day's messages and what has changed
+ * between them.
  *
- * @param problem why the ledger's hash chain is broken, or empty if it is intact
- * @param dictionaries the field descriptions of the built-in profiles. Other profiles are not
- *     available here.
+ * @param problem why the ledger is not intact, or empty if it is
+ * @param dictionaries the field descriptions, which are available only for built-in profiles
  */
 record LedgerPage(String problem, List<Day> days, List<Dictionary> dictionaries) {
 
-  /** The page does not list a change of this field, because it changes with every message. */
+  /**
+   * The ledger's HTML page lists no changes of this field, because it changes with every message.
+   */
   private static final String UPTIME = "uptime";
 
   private static final String ABSENT = "absent";

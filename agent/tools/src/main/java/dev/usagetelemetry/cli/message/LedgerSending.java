@@ -28,8 +28,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Sends the unsent messages of a ledger, for {@code ledger send}. A file next to the ledger records
- * the sent ids, so that no message is sent twice. The opt-outs and the policy of the machine that
- * runs the command apply.
+ * the sent ids, so that no message is sent twice. This machine's opt-outs and policy apply.
  */
 final class LedgerSending {
 
@@ -44,12 +43,6 @@ final class LedgerSending {
   /** The failure after which no more messages are tried; null until there is one. */
   private Outcome.@Nullable Failed pause;
 
-  /**
-   * Prepares to send a ledger file's messages.
-   *
-   * @param process the environment variables and system properties of this machine
-   * @param err receives a line for each failure
-   */
   LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err)
       throws IOException {
     this.alreadySent = SentMessages.of(ledger.file());
@@ -66,8 +59,10 @@ final class LedgerSending {
   }
 
   /**
-   * Sends each message that may be sent and has not been sent before. It stops if the endpoint is
-   * unreachable or asks for a pause, because the remaining messages would fail too.
+   * Sends the messages that are still to be sent. It stops if the endpoint is unreachable or asks
+   * for a pause, because the remaining messages would fail too.
+   *
+   * @throws Command.Failed if this machine does not allow sending, as after an opt-out
    */
   void send(List<LedgerMessage> messages) throws IOException {
     var left = 0;
@@ -100,7 +95,8 @@ final class LedgerSending {
   }
 
   private void send(LedgerMessage kept) throws IOException {
-    // Pass the message's field set, because an opt-in on this machine may cover only a named set.
+    // Pass the name of the message's set of fields, because an opt-in on this machine may cover
+    // only one set.
     var consent = consentState.decideForRecorded(kept.profile(), kept.optOuts(), kept::fields);
     if (!(consent instanceof Consent.Granted granted)) {
       throw new Command.Failed("not sent, " + consent.because() + " on this machine");
@@ -133,9 +129,6 @@ final class LedgerSending {
     err.println(kept.id() + ": " + why);
   }
 
-  /**
-   * Returns the message without the sections that this machine's policy or opt-in does not cover.
-   */
   private static JsonNode permittedSections(JsonNode message, Consent.Granted granted) {
     var leaving = JsonNodeFactory.instance.objectNode();
     for (var part : message.properties()) {
@@ -155,7 +148,7 @@ final class LedgerSending {
   }
 
   /**
-   * Returns whether every message was tried. False once the endpoint was unreachable or asked for a
+   * Returns false if sending has stopped early, as when the endpoint was unreachable or asked for a
    * pause.
    */
   boolean isComplete() {

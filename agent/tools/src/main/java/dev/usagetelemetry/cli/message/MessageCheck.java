@@ -9,10 +9,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Validates that a request body or a ledger entry is a telemetry message.
+ * Validates that a request body or a message from a ledger is a telemetry message.
  *
  * <p>A message is a JSON object of values and of sections, which are objects of values. A value is
- * a number, a boolean, or a string that is a version, a token, a UUID or a time span.
+ * a number, a boolean, or a string that is a version, a token (a single word), a UUID or a time
+ * span.
  */
 final class MessageCheck {
 
@@ -22,7 +23,7 @@ final class MessageCheck {
   private MessageCheck() {}
 
   /**
-   * Parses and validates a message, and removes free text from its versions as the agent does.
+   * Parses and validates a message, and cuts unknown suffixes off its versions as the agent does.
    *
    * @throws NotAMessage if the bytes are not a message. The reason quotes no value.
    */

@@ -46,8 +46,8 @@ final class MessageHandler implements HttpHandler {
   }
 
   /**
-   * Returns whether a web page of another site has made this request. Browsers send the header
-   * {@code Origin} with a POST, and agents do not.
+   * Returns whether the header {@code Origin} names another site than this server. Browsers send
+   * that header with a POST, and agents do not.
    */
   private static boolean isFromAnotherSite(HttpExchange exchange) {
     var port = exchange.getLocalAddress().getPort();

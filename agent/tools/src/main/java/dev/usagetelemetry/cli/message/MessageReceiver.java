@@ -32,12 +32,6 @@ final class MessageReceiver implements AutoCloseable {
     this.workers = workers;
   }
 
-  /**
-   * Starts the server.
-   *
-   * @param port 0 for any free port
-   * @throws IOException if the port is taken
-   */
   static MessageReceiver start(int port, MessageSink sink) throws IOException {
     // The JDK reads this property only for the first HTTP server of a JVM, which this one is.
     System.setProperty("sun.net.httpserver.maxReqTime", REQUEST_TIMEOUT_SECONDS);

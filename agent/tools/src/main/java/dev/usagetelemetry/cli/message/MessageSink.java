@@ -24,12 +24,11 @@ public final class MessageSink {
   private final @Nullable Path file;
 
   /**
-   * Creates the sink. It opens the file anew for each message, so the file can be moved or emptied
-   * at any time.
+   * Creates the sink. The file is opened anew for each message, so it can be moved or emptied at
+   * any time.
    *
    * @param file the file to append to, or null to print only
-   * @throws IOException if the file cannot be written, so that the user learns of it before the
-   *     first message
+   * @throws IOException if the file cannot be written, which is tested before any message comes
    */
   MessageSink(PrintWriter out, @Nullable Path file) throws IOException {
     this.out = out;
@@ -38,9 +37,9 @@ public final class MessageSink {
   }
 
   /**
-   * Appends a message to the file, and then prints it.
+   * Appends a message to the file, if there is one, and then prints it.
    *
-   * @throws IOException if the file cannot be written. The message is then not printed either.
+   * @throws IOException if the file cannot be written, in which case nothing is printed
    */
   synchronized void accept(JsonNode message) throws IOException {
     append(message + "\n");
@@ -54,7 +53,6 @@ public final class MessageSink {
     }
   }
 
-  /** Returns a message indented in the same way as in the agent's log. */
   public static String indented(JsonNode message) {
     return MessageJson.indented(message.toString());
   }

@@ -31,8 +31,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code notices}, which asks the endpoint for advisories and the end of support of a
- * version. It ignores opt-outs, because the user has asked explicitly and no message is sent.
+ * The command {@code notices}, which asks the endpoint about a version's advisories and end of
+ * support. It ignores opt-outs, because the user has asked explicitly and no telemetry message is
+ * sent.
  */
 @picocli.CommandLine.Command(
     name = "notices",

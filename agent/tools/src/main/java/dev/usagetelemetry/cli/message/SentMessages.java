@@ -15,9 +15,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The file {@code LEDGER.sent}, which lists the ids of the messages that {@code ledger send} has
- * sent, one in each line. If the file has any other content, the command neither changes it nor
- * sends anything, because it cannot know what was sent before.
+ * The file {@code LEDGER.sent}, which lists the id of each message that {@code ledger send} has
+ * sent, one per line. If it has any other content, nothing is sent, because it is then unknown what
+ * was sent before.
  */
 final class SentMessages {
 

@@ -7,9 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps this process's variables and properties so that the endpoint is the one from the option
- * {@code --endpoint}. Because that endpoint then comes from the operator, the credentials in a
- * vendor's jar are not sent to it.
+ * Wraps this process's variables and properties so that the endpoint is the one from {@code
+ * --endpoint}. That counts as the operator's endpoint, so the credentials in a vendor's jar are not
+ * sent to it.
  */
 final class WithEndpoint implements ProcessValues {
 

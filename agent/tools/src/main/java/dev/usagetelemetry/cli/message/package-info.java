@@ -1,6 +1,6 @@
 /**
- * The commands that handle finished messages and their answers: {@code receive}, {@code ledger} and
- * {@code notices}.
+ * The commands {@code receive} and {@code ledger}, which handle telemetry messages, and {@code
+ * notices}, which fetches advisories.
  */
 @NullMarked
 package dev.usagetelemetry.cli.message;

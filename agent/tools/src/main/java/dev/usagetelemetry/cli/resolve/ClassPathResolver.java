@@ -9,8 +9,7 @@ import dev.usagetelemetry.model.Expr;
 import java.util.List;
 
 /**
- * Resolves the expressions of a profile that name a class, a properties file or a manifest on the
- * server's class path, for {@link TypeResolver}.
+ * Resolves the types of a profile's expressions that name a class, a properties file or a manifest.
  */
 final class ClassPathResolver {
 
@@ -41,8 +40,8 @@ final class ClassPathResolver {
   }
 
   /**
-   * Returns the type of {@code manifest(...)}: a string, or a missing result if the jar of {@code
-   * owner} cannot have that manifest attribute.
+   * Returns the type of {@code manifest(...)}: a string, or {@code Missing} if no jar of {@code
+   * owner} or of its subtypes can have that attribute.
    */
   ResolvedType manifest(Expr.Manifest expr, ResolvedType owner) {
     if (!(owner instanceof Types types)) {
@@ -54,14 +53,13 @@ final class ClassPathResolver {
         : new Missing.NoManifestEntry(declaring.get(0), expr.key());
   }
 
-  /** Returns {@code T} for the type {@code Class<T>}, and any other type unchanged. */
   private static JavaType withoutClassLiteral(JavaType type) {
     return type.name().equals("java.lang.Class") ? type.lastArgument() : type;
   }
 
   /**
-   * Returns whether the jar of this type or of a subtype may have the manifest attribute. The
-   * actual object may be of a subclass from another jar.
+   * Returns whether the jar of this type or of a subtype may have the manifest attribute; true for
+   * an unknown type. The actual object may be of a subclass from another jar.
    */
   private boolean mayHave(JavaType type, String entry) {
     return type.isUnknown()

@@ -8,9 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the comparisons of a profile, and finds those that can never be true. A server's
- * versions may rename an enum constant, so a comparison is a mistake only if it can be true in none
- * of the versions.
+ * Finds the comparisons in a profile that can never be true. A server's versions may rename an enum
+ * constant, so a comparison is a mistake only if it can be true in none of them.
  */
 public final class ComparisonCheck {
   /**
@@ -19,11 +18,6 @@ public final class ComparisonCheck {
    */
   private final Map<String, Optional<String>> whyNever = new LinkedHashMap<>();
 
-  /**
-   * Records a comparison.
-   *
-   * @param why the reason why the comparison can never be true, or null if it can be true
-   */
   void add(String text, @Nullable String why) {
     merge(text, Optional.ofNullable(why));
   }
@@ -36,7 +30,6 @@ public final class ComparisonCheck {
     whyNever.merge(text, why, (one, other) -> one.isEmpty() ? one : other);
   }
 
-  /** Returns an error text for each comparison that can be true in no version. */
   public List<String> mistakes() {
     var mistakes = new ArrayList<String>();
     whyNever.forEach(

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the conditions and the arithmetic of a profile for {@link TypeResolver}. It also notes
- * each comparison that can never be true, such as one with a misspelled enum constant.
+ * Resolves the types of a profile's conditions and arithmetic. It also notes comparisons with a
+ * value that never occurs, such as a misspelled enum constant.
  */
 final class ConditionResolver {
 
@@ -61,7 +61,10 @@ final class ConditionResolver {
     return left instanceof Missing ? left : flagUnlessMissing(right);
   }
 
-  /** Notes whether a value can equal the other side of a comparison, if that side is a literal. */
+  /**
+   * If {@code with} is a literal, records whether {@code value} can ever equal it, so that {@code
+   * check} can report a misspelled enum constant.
+   */
   private void noteEquality(ResolvedType value, Expr with, Expr whole) {
     if (value instanceof Types types && with instanceof Expr.Literal literal) {
       noteComparison(whole, listed.whyNever(types.types(), literal.value()));
@@ -95,18 +98,14 @@ final class ConditionResolver {
   }
 
   /**
-   * Resolves {@code a is CLASS} to a boolean, unless {@code a} is missing. If {@code CLASS} does
-   * not exist, that is only recorded for later checks.
+   * Resolves {@code a is CLASS} to a boolean, unless {@code a} cannot be resolved. An unknown
+   * {@code CLASS} is only noted, for later checks.
    */
   ResolvedType is(Expr.Is expr, @Nullable ResolvedType it) {
     resolver.notes().operands.put(expr.className(), testedClass(expr.className()));
     return flagUnlessMissing(resolver.resolve(expr.of(), it));
   }
 
-  /**
-   * Resolves the class after {@code is}. It suggests a dollar sign if a nested class was written
-   * with a dot.
-   */
   private ResolvedType testedClass(String name) {
     if (classes.find(name).isPresent() || JdkReaders.isJdk(name)) {
       return Types.of(JavaType.of(name));
@@ -124,10 +123,6 @@ final class ConditionResolver {
     };
   }
 
-  /**
-   * Resolves {@code a exists}, which is always a boolean, and records if this version of the server
-   * lacks {@code a}.
-   */
   private ResolvedType exists(Expr expr, @Nullable ResolvedType it) {
     if (resolver.alternative(expr, it) instanceof Missing missing) {
       resolver.notes().testedWithExists.add(missing);
@@ -140,7 +135,10 @@ final class ConditionResolver {
     return left instanceof Missing ? left : flagUnlessMissing(condition(expr.right(), it));
   }
 
-  /** Resolves {@code a or b}. One side may be missing, but a side that exists must be a boolean. */
+  /**
+   * Resolves the type of {@code a or b}. One side may be absent from this version of the server,
+   * but a side that exists must be a boolean.
+   */
   private ResolvedType or(Expr.Binary expr, @Nullable ResolvedType it) {
     var left = resolver.operand(expr.left(), it);
     var right = resolver.operand(expr.right(), it);
@@ -155,14 +153,14 @@ final class ConditionResolver {
     return other == right ? Types.of(JavaType.BOOLEAN) : other;
   }
 
-  /** Resolves {@code a if c else b}, where {@code else b} is optional. */
   ResolvedType choice(Expr.Choice expr, @Nullable ResolvedType it) {
     if (condition(expr.condition(), it) instanceof Missing missing) {
       return missing;
     }
     var otherwise = expr.otherwise();
     if (otherwise != null && testsForWhatIsMissing(expr.condition(), it)) {
-      // This version lacks the tested member, so the first branch is for other versions.
+      // This version of the server lacks what the condition tests with "exists", so only the "else"
+      // branch applies.
       return resolver.resolve(otherwise, it);
     } else if (otherwise != null) {
       return resolver.operand(expr.value(), it).or(resolver.operand(otherwise, it));

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the steps and functions of a profile that work on containers, such as {@code [*]},
- * {@code [where ...]} and {@code count(...)}, for {@link TypeResolver}.
+ * Resolves the types of a profile's expressions on containers, such as {@code [*]}, {@code [where
+ * ...]} and {@code count(...)}.
  */
 final class ContainerResolver {
 
@@ -33,9 +33,6 @@ final class ContainerResolver {
     this.listed = new ListedValues(classes);
   }
 
-  /**
-   * Returns the types of a container's elements, or a wrong-type result if it is not a container.
-   */
   ResolvedType elements(ResolvedType container, Expr whole) {
     if (!(container instanceof Types types)) {
       return container;
@@ -48,16 +45,18 @@ final class ContainerResolver {
 
   ResolvedType each(Expr.Each expr, @Nullable ResolvedType it) {
     var of = resolver.resolve(expr.of(), it);
-    // If "a" already stands for several containers, the result has the elements of all of them.
+    // In "a[*]", if "a" yields several containers, the result has the elements of all of them.
     var inside = elements(of.map(JavaType::each), expr).map(JavaType::many);
-    // A capture with "keep": "all" already stands for its objects, so [*] may change nothing.
+    // A capture with "keep": "all" already yields all its objects, so [*] after it changes nothing
+    // unless they are containers.
     var isSet =
         expr.of() instanceof Expr.Name && of instanceof Types types && types.first().isMany();
     return isSet && inside instanceof Missing ? of : inside;
   }
 
   /**
-   * Resolves {@code a[0]} and {@code a['key']}, and notes a key that an enum map can never have.
+   * Resolves the type of {@code a[0]} or {@code a['key']}, and notes a key that a map with enum
+   * keys can never have.
    */
   ResolvedType at(Expr.At expr, @Nullable ResolvedType it) {
     var of = resolver.resolve(expr.of(), it);
@@ -84,7 +83,6 @@ final class ContainerResolver {
         : new Types(found);
   }
 
-  /** Resolves {@code a[where c]}, {@code any(a, c)}, {@code all(a, c)} and {@code none(a, c)}. */
   ResolvedType quantified(Expr.Quantified expr, @Nullable ResolvedType it) {
     var element = elementsWithCondition(expr, it);
     return expr.quantifier() == Expr.Quantifier.WHERE
@@ -103,8 +101,8 @@ final class ContainerResolver {
   }
 
   /**
-   * Resolves a function such as {@code count(a, b)}. Missing arguments are skipped as long as one
-   * resolves, but an argument of {@code sum}, {@code min} or {@code max} must be numeric.
+   * Resolves the type of a function such as {@code count(a, b)}. Arguments that this version of the
+   * server lacks are skipped, as long as one remains.
    */
   ResolvedType aggregate(Expr.Aggregate aggregate, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();

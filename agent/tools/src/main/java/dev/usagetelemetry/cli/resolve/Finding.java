@@ -4,11 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error or a note that the command {@code check} reports about a profile.
+ * Something that the command {@code check} reports about a profile.
  *
- * @param where the place in the profile, such as {@code message.cluster.nodeId}
+ * @param where a place such as {@code message.cluster.nodeId}
  * @param what a description in one line
- * @param version for {@link Severity#DIFFERS}, the server version that lacks something
+ * @param version for {@link Severity#DIFFERS}, the server version that lacks something; otherwise
+ * null
  */
 public record Finding(
     Severity severity,
@@ -22,8 +23,8 @@ public record Finding(
     /** This part of the profile works with some of the server's versions, and not with others. */
     DIFFERS,
     /**
-     * This part of the profile may be a typo, but it may also be intended for another version. A
-     * note does not fail the check.
+     * This part of the profile may be a typo, or intended for another server version. A note does
+     * not fail the check.
      */
     NOTE
   }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the methods that a profile's hooks match in one version of the server, and the types of the
- * objects that the hooks capture there.
+ * Finds the methods that a profile's hooks match in one version of the server, and the types that
+ * they capture.
  */
 public final class HookedMethods {
 
@@ -63,10 +63,10 @@ public final class HookedMethods {
   }
 
   /**
-   * Explains why the value that a counting hook captures can never equal a text from the profile.
+   * Checks whether the value by which a hook counts can equal a text from the profile.
    *
-   * @return one element, which is the reason or an empty string if the value can equal the text; no
-   *     element if this version does not have the hooked method
+   * @return one element: the reason why it never can, or an empty string if it can. There is no
+   * element if the hook captures nothing in this version of the server.
    */
   public Stream<String> whyNeverTaken(Hook hook, String text) {
     var types = capturedTypes(hook);
@@ -106,8 +106,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns whether the agent can turn a value of this type into text without calling the server's
-   * {@code toString}, as for strings, numbers and enums.
+   * Returns whether this type is text, a number, a boolean or an enum, whose text does not depend
+   * on a {@code toString} of the server.
    */
   public boolean isOwnText(JavaType type) {
     return ValueTypes.isText(type)
@@ -135,8 +135,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns the methods into which the hook is inserted, even if the value that it should capture
-   * does not exist there.
+   * Returns the methods into which the agent would insert the hook, even those that lack the value
+   * to capture.
    */
   Stream<Method> matchingMethods(Hook hook) {
     var descriptors =
@@ -149,8 +149,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns the classes in which the profile's start hooks can capture an object in this version of
-   * the server; a missing result if there are none.
+   * Returns the classes named by those start hooks of the profile that work in this version of the
+   * server; {@code Missing} if none works.
    */
   ResolvedType started(Profile profile) {
     ResolvedType all = new Missing.NoStart();
@@ -163,8 +163,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns the types of the objects that the profile's hooks store under the name {@code slot}; a
-   * missing result if they store none in this version of the server.
+   * Returns the types of the values that the profile's hooks store under the name {@code slot};
+   * {@code Missing} if they store none in this version of the server.
    */
   ResolvedType captured(Profile profile, String slot) {
     ResolvedType all = new Missing.NoCapture(slot);
@@ -190,7 +190,6 @@ public final class HookedMethods {
     return all;
   }
 
-  /** Returns whether the hook's {@code if} condition can be true in this method. */
   private boolean mayHold(Hook hook, Method method) {
     var condition = hook.condition();
     if (condition == null) {
@@ -202,8 +201,8 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns why the hook's {@code if} comparison with a literal can never be true in this method.
-   * Null if it may be true, or if the hook has no such comparison.
+   * Returns why the hook's {@code if} comparison with a literal can never be true in this method;
+   * null if it can, or if there is none.
    */
   @Nullable String whyNever(Hook hook, Method method) {
     var condition = hook.condition();
@@ -213,20 +212,12 @@ public final class HookedMethods {
         : null;
   }
 
-  /**
-   * Returns whether the hook captures {@code this} although it matches only static methods, and at
-   * least one.
-   */
   private boolean takesNoObject(Hook hook) {
     return hook.valueToCapture().argument() == Taken.THIS
         && matchingMethods(hook).findAny().isPresent()
         && matchingMethods(hook).allMatch(Method::isStatic);
   }
 
-  /**
-   * Returns the types of what a hook takes from a method, such as {@code argument 1.options}, after
-   * following the named fields.
-   */
   private Set<JavaType> typesAt(Hook hook, Taken taken, Method method) {
     var types = value(hook, taken, method).map(Set::of).orElse(Set.of());
     for (var field : taken.fields().isEmpty() ? List.<String>of() : names(taken)) {
@@ -242,14 +233,15 @@ public final class HookedMethods {
   }
 
   /**
-   * Returns the type of {@code this}, of the result or of the argument that a hook takes from a
-   * method. It is empty if the method has no such value.
+   * Returns the type of the receiver, result or argument that a hook takes from a method; empty for
+   * a void result or a nonexistent argument, for example.
    */
   Optional<JavaType> value(Hook hook, Taken taken, Method method) {
     var parametersAndResult = Signature.ofMethod(method.signature(), Map.of());
     var argument = taken.argument();
     var result = parametersAndResult.size() - 1;
-    // A counter uses the object as it is, and does not unwrap an Optional or an atomic.
+    // A hook that counts by this value uses it as it is, and does not unwrap an Optional or an
+    // atomic.
     var isCounted =
         hook.counts()
             && hook.takesValue()

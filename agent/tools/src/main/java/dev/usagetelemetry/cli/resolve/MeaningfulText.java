@@ -10,8 +10,8 @@ import dev.usagetelemetry.profile.JdkReaders;
 
 /**
  * Decides which types can serve as a profile's {@code pseudonymKey} or {@code dataDirectory}, and
- * which may hold text. The agent reads these values with {@code toString}. The default {@code
- * Object.toString} is useless for that, because its result changes at each start.
+ * which may hold text. The agent reads such values with {@code toString}, whose default result is
+ * useless because it changes at each start.
  */
 public final class MeaningfulText {
 
@@ -24,32 +24,30 @@ public final class MeaningfulText {
   }
 
   /**
-   * Returns whether a value of this type can be a secret random id, as a string or a {@code long}
-   * can. A 32-bit number, a boolean and an enum are too easy to guess, and other objects need their
-   * own {@code toString}.
+   * Returns whether a value of this type can be a secret random id, as a string, a {@code long} or
+   * a {@code UUID} can. An {@code int}, a boolean and an enum are too easy to guess.
    */
   public boolean mayBeKey(JavaType type) {
     return type.equals(JavaType.NUMBER) || type.name().equals("java.lang.Long") || mayBeId(type);
   }
 
-  /**
-   * Returns whether a value of this type can name one directory, or be a container of directories.
-   */
   public boolean mayBeDirectories(JavaType type) {
     return mayBeDirectory(type) || members.element(type).filter(this::mayBeDirectory).isPresent();
   }
 
   /**
-   * Returns whether a value of this type may name a directory: it is a path, of unknown type, or an
-   * object with its own {@code toString}, such as a string or a file.
+   * Returns whether a value of this type may name one directory, as a path, a string or another
+   * object with its own {@code toString} may.
    */
   private boolean mayBeDirectory(JavaType type) {
     return classes.isA(type.name(), "java.nio.file.Path") || mayBeId(type);
   }
 
   /**
-   * Returns whether an argument of this type may pass text from the server into a call, so that the
-   * result could reveal it. Mirrors {@code capture.TextValue}, which decides this at run time.
+   * Returns whether an argument of this type may pass the server's text into a call, whose result
+   * could reveal it. It mirrors the run-time check in {@code capture.TextValue}.
+   *
+   * @param toUtility whether the call is static, in which case the server's own objects count too
    */
   boolean mayHoldText(JavaType type, boolean toUtility) {
     return !type.isUnknown()

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the fields and method calls in a profile's expressions for {@link TypeResolver}. It
- * notes the calls that have side effects, and the numbers that are computed from a text.
+ * Resolves the types of the fields and method calls in a profile's expressions. It notes calls with
+ * side effects, and numbers that are computed from a text.
  */
 final class MemberResolver {
 
@@ -105,11 +105,11 @@ final class MemberResolver {
   }
 
   /**
-   * Resolves one step such as {@code .size()}.
+   * Resolves the type of a field access or a call, such as {@code .size()}.
    *
-   * @param of the expression before the step
-   * @param whole the expression including the step
-   * @param step gives the types of the member in one type
+   * @param of the expression before the member
+   * @param whole the expression including the member
+   * @param step looks up the member's types in one receiver type
    */
   private ResolvedType step(
       Expr of, @Nullable ResolvedType it, Expr whole, Function<JavaType, Set<JavaType>> step) {
@@ -122,7 +122,7 @@ final class MemberResolver {
       return new Missing.NoMember(
           ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole));
     } else if (new Types(found).isOpen() && !members.isDeclaredAnywhere(whole)) {
-      // The object's class is unknown, but no class at all has this member.
+      // The type is unknown here, but no class at all has this member, so it cannot exist.
       return new Missing.NoMember(ExprText.of(whole), "any class");
     } else if (types.isOpen()) {
       resolver.notes().untyped.add(ExprText.of(of));

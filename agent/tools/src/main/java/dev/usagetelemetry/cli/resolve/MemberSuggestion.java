@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Suggests a similar member if a class does not have the one that a step names. */
+/** Suggests a similar member if a class lacks the field or method that a profile names. */
 final class MemberSuggestion {
 
   private static final Argument ANY = new Argument(JavaType.UNKNOWN, null);
@@ -20,8 +20,8 @@ final class MemberSuggestion {
   }
 
   /**
-   * Returns the type's name with a hint at a similar member, as in {@code com.example.Server; use
-   * the method secure()}. The caller puts this text after the words "not in".
+   * Returns the type's name and any hint at a member like the missing one, as in {@code
+   * com.example.Server; use the method secure()}.
    */
   String in(JavaType type, Expr step) {
     if (step instanceof Expr.Field field) {
@@ -60,10 +60,6 @@ final class MemberSuggestion {
     return "; use static(" + type.each().name() + ")." + member;
   }
 
-  /**
-   * Returns whether a member with these types is worth suggesting: it exists, and is neither void
-   * nor of unknown type.
-   */
   private static boolean isThere(Set<JavaType> found) {
     return !found.isEmpty()
         && found.stream().noneMatch(type -> type.isUnknown() || type.name().equals("void"));

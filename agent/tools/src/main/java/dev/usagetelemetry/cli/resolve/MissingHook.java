@@ -47,10 +47,6 @@ final class MissingHook {
     return whyTheNameIsMissing(shape.get());
   }
 
-  /**
-   * Explains the case that the hooked method exists, but lacks the value that the hook captures or
-   * tests.
-   */
   private String whyNothingIsTaken(List<Method> fitting) {
     var never =
         fitting.stream()

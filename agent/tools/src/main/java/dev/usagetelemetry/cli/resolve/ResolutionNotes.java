@@ -14,12 +14,14 @@ import java.util.Set;
 public final class ResolutionNotes {
 
   /**
-   * The expressions whose type the class files do not give, so that the steps after them could not
-   * be checked.
+   * The expressions whose type the class files do not give, so that the fields and calls on them
+   * could not be fully checked.
    */
   public final Set<String> untyped = new LinkedHashSet<>();
 
-  /** The steps that the agent would refuse at run time, each with the reason. */
+  /**
+   * The fields and calls in a profile that the agent would refuse to read, each with the reason.
+   */
   public final Set<String> refused = new LinkedHashSet<>();
 
   /**
@@ -35,17 +37,16 @@ public final class ResolutionNotes {
 
   /**
    * The type of each optional operand, by its text. An operand is optional if the expression around
-   * it still has a value without it: an argument of a function, a side of {@code or}, a branch of
-   * {@code if}, or the class after {@code is}.
+   * it has a value without it, such as an argument of {@code count} or one side of {@code or}.
    */
   public final Map<String, ResolvedType> operands = new LinkedHashMap<>();
 
   public final ComparisonCheck comparisons = new ComparisonCheck();
 
   /**
-   * Returns the optional operands, such as one side of {@code or}, that name a class or member
-   * which this version of the server lacks, by their text. It leaves out operands that the profile
-   * tests with {@code exists}.
+   * Returns the optional operands, such as one side of {@code or}, that do not resolve in this
+   * version of the server, by their text. It leaves out those that the profile tests with {@code
+   * exists}.
    */
   public Map<String, Missing> skippedOperands() {
     var skipped = new LinkedHashMap<String, Missing>();
@@ -58,15 +59,14 @@ public final class ResolutionNotes {
     return skipped;
   }
 
-  /**
-   * Returns whether this optional operand, such as one side of {@code or}, was resolved to a type
-   * in this version of the server.
-   */
   public boolean resolves(String operand) {
     return operands.get(operand) instanceof ResolvedType.Types;
   }
 
-  /** Returns whether the expression tests with {@code exists} for this missing member or class. */
+  /**
+   * Returns whether the profile tests with {@code exists} for this member or class, and so expects
+   * that it may be missing.
+   */
   public boolean isTestedFor(Missing missing) {
     return testedWithExists.contains(
         missing instanceof Missing.NoTestedClass type ? new Missing.NoClass(type.name()) : missing);

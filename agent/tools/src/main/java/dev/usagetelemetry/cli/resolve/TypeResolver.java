@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the expressions of a profile against the class files of one version of a server, to the
- * types that a value can have or the reason why it has none. Other problems are collected in {@link
+ * Resolves a profile's expressions against the class files of one version of a server. The result
+ * is the types that a value can have, or the reason why it has none. Other problems go to {@link
  * ResolutionNotes}.
  *
- * <p>In all methods, {@code it} is the type of the current element inside {@code [where ...]}, or
- * null elsewhere.
+ * <p>The parameter {@code it} is the type of the current element, as inside {@code [where ...]}, or
+ * null if there is none.
  */
 public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedType> {
 
@@ -86,12 +86,15 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
     return !members.call(type, "info", List.of(new Argument(JavaType.STRING, "")), false).isEmpty();
   }
 
-  /** Returns why no value of these types can equal a text, or empty if one can. */
+  /**
+   * Returns why no value of these types can equal a text, as for a misspelled enum constant; empty
+   * if one may.
+   */
   public Optional<String> whyNever(Types types, String text) {
     return Optional.ofNullable(new ListedValues(classes).whyNever(types.types(), text));
   }
 
-  /** Starts new notes, which collect all problems until the next call of this method. */
+  /** Returns new, empty notes, in which this resolver collects problems until the next call. */
   public ResolutionNotes beginNotes() {
     notes = new ResolutionNotes();
     return notes;
@@ -110,8 +113,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves an expression whose value is sent as a number or a version. A value that is computed
-   * from a text gets a pseudo-type that no field accepts, because it could reveal that text.
+   * Resolves the type of an expression whose value is sent as a number or a version. A value that
+   * is computed from a text, and so could reveal it, gets a type that no message field accepts.
    */
   public ResolvedType resolveAmount(Expr expr) {
     var found = resolve(expr);
@@ -121,8 +124,7 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Returns the union of the types of all fallback expressions that resolve; a missing result if
-   * none does.
+   * Returns the union of the types of the alternatives that resolve; {@code Missing} if none does.
    */
   public ResolvedType firstOf(List<Expr> alternatives, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
@@ -133,8 +135,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Returns the union of the types of the conditions that choose a field's value. Those that do not
-   * resolve are ignored, as the agent skips them; if none does, the result is missing.
+   * Returns the union of the types of the conditions that resolve; {@code Missing} if none does.
+   * Each is recorded, so that {@code check} can report one that the agent would skip.
    */
   public ResolvedType anyOf(List<Expr> conditions, @Nullable ResolvedType it) {
     ResolvedType all = new Missing.Nothing();
@@ -145,8 +147,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Returns the element types of the containers that these alternative expressions give. A type
-   * that is no container is returned itself.
+   * Returns the types of these alternative expressions, with each container replaced by its element
+   * type; {@code Missing} if none resolves.
    */
   public ResolvedType elementsOf(List<Expr> alternatives) {
     return withSeparateNotes(() -> firstOf(alternatives, null)) instanceof Types types
@@ -155,8 +157,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves one of several alternatives. If the alternative is missing as a whole, the notes on
-   * its operands are dropped, because the agent will never evaluate them.
+   * Resolves the type of one alternative. If it does not resolve, the notes on its operands are
+   * dropped, because the agent will never evaluate them.
    */
   ResolvedType alternative(Expr expr, @Nullable ResolvedType it) {
     var before = new LinkedHashMap<>(notes.operands);
@@ -179,8 +181,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves a function that parses a text, such as {@code flag(...)}, to {@code result}, or to
-   * several such values for several texts. A missing argument stays missing.
+   * Returns the type of a function that parses a text, such as {@code flag(...)}: {@code result},
+   * or many of them for many texts. It is {@code Missing} if the argument does not resolve.
    */
   ResolvedType parsedFromText(Expr text, @Nullable ResolvedType it, JavaType result) {
     if (!(resolve(text, it) instanceof Types types)) {
@@ -200,8 +202,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves without recording problems. This is for a named expression or a container, whose
-   * problems are reported at its own place in the profile.
+   * Runs {@code resolving} without recording its problems. This is for a named expression or a
+   * container, whose problems are reported where the profile defines it.
    */
   private ResolvedType withSeparateNotes(Supplier<ResolvedType> resolving) {
     var outer = notes;
@@ -214,7 +216,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Resolves the name of a capture or a let. The result is cached unless it depends on {@code it}.
+   * Resolves the type of a name that the profile defines under {@code capture} or {@code let}. The
+   * result is cached unless it depends on the current element {@code it}.
    */
   @Override
   public ResolvedType name(Expr.Name expr, @Nullable ResolvedType it) {

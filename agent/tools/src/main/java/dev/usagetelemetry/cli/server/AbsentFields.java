@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Explains for {@code preview -- COMMAND} why the first message lacks fields, and which fields
- * later messages will lack. It compares that message with a second one, which the server makes
- * after a garbage collection.
+ * later messages will lack. It compares that message with a second one, made after a garbage
+ * collection.
  */
 final class AbsentFields {
 
@@ -18,10 +18,10 @@ final class AbsentFields {
   private AbsentFields() {}
 
   /**
-   * Returns the reason for each absent or disappearing field, by the field's name.
+   * Returns, by field name, why a field is absent from the first message or from the second.
    *
    * @param entry the ledger entry of the first message
-   * @param later the running server's answer to {@code preview}
+   * @param later the running agent's answer to {@code preview}, with the second message
    */
   static ObjectNode of(JsonNode entry, JsonNode later) {
     var reasons = JsonNodeFactory.instance.objectNode();
@@ -42,7 +42,10 @@ final class AbsentFields {
     return reasons;
   }
 
-  /** Returns whether a message has a section, or a field such as {@code queues.count}. */
+  /**
+   * Returns whether a message has the section or field {@code name}, such as {@code queues} or
+   * {@code queues.count}.
+   */
   static boolean isIn(JsonNode message, String name) {
     return !message.at("/" + name.replace('.', '/')).isMissingNode();
   }

@@ -10,21 +10,19 @@ import java.util.Collections;
 import java.util.jar.JarFile;
 
 /**
- * Classifies the jar of a {@code -javaagent} option in a server that {@code preview} or {@code
- * verify} has started. These commands opt their processes out through Linux's {@code
- * coredump_filter}, which only newer releases of this agent obey.
+ * Classifies an agent jar by whether it obeys the opt-out that {@code preview} and {@code verify}
+ * set in Linux's {@code coredump_filter}.
  */
 enum AgentCopy {
   /** The jar is not this agent. */
   NONE,
   /**
-   * The jar is a release of this agent that obeys the opt-out which {@code preview} and {@code
-   * verify} set in Linux's {@code coredump_filter}.
+   * The jar is a release of this agent that obeys an opt-out in Linux's {@code coredump_filter}.
    */
   KNOWS_THE_MARK,
   /**
-   * The jar is an early release of this agent that ignores the opt-out which {@code preview} and
-   * {@code verify} set in Linux's {@code coredump_filter}, and so might send.
+   * The jar is an early release of this agent that ignores an opt-out in Linux's {@code
+   * coredump_filter}, and so might send.
    */
   IGNORES_THE_MARK,
   UNREADABLE;
@@ -33,9 +31,9 @@ enum AgentCopy {
   static final String PREMAIN = "dev/usagetelemetry/entry/Premain.class";
 
   /**
-   * Returns whether a jar is this agent and, if so, whether it obeys an opt-out in Linux's {@code
-   * coredump_filter}. It searches the code for that file's name, since builds with and without the
-   * feature have had the same version.
+   * Returns whether a jar is this agent and obeys an opt-out in Linux's {@code coredump_filter}. It
+   * searches the code for that name, since builds with and without the feature have had the same
+   * version.
    */
   static AgentCopy in(Path file) {
     if (!Files.isRegularFile(file)) {

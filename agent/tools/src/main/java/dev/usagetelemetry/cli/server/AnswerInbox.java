@@ -9,9 +9,8 @@ import java.nio.file.Path;
 
 /**
  * The temporary file into which the agent in another JVM writes its answer to a command such as
- * {@code status}. The file is in that JVM's {@code /tmp}, which may be private to a service or a
- * container. It belongs to that JVM's user, so that root can query any JVM, as with the JDK's own
- * tools.
+ * {@code status}. If possible, it is in that JVM's {@code /tmp}, which may be private to a service
+ * or a container, and belongs to that JVM's user, so that root can query any JVM.
  */
 final class AnswerInbox implements AutoCloseable {
 
@@ -26,10 +25,6 @@ final class AnswerInbox implements AutoCloseable {
   private final Path localPath;
   private final Path remotePath;
 
-  /**
-   * Wraps a file that this process sees at {@code localPath}, and the other JVM at {@code
-   * remotePath}.
-   */
   AnswerInbox(Path localPath, Path remotePath) {
     this.localPath = localPath;
     this.remotePath = remotePath;
@@ -43,10 +38,6 @@ final class AnswerInbox implements AutoCloseable {
     return remotePath;
   }
 
-  /**
-   * Creates an empty, private answer file for the JVM with this process id: in that JVM's {@code
-   * /tmp} and owned by its user if possible, or else in our temporary folder.
-   */
   static AnswerInbox of(String pid) throws IOException {
     var serverTmp = Path.of("/proc", pid, "root", "tmp");
     if (!Files.isDirectory(serverTmp) || !Files.isWritable(serverTmp)) {

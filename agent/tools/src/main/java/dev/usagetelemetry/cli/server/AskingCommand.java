@@ -10,8 +10,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The base class of {@code status} and {@code explain}, which attach to a running JVM, query its
- * agent, and print the answer.
+ * The base class of {@code status} and {@code explain}, which query a running JVM's agent and print
+ * the answer.
  */
 abstract class AskingCommand extends Command {
 
@@ -44,8 +44,8 @@ abstract class AskingCommand extends Command {
   }
 
   /**
-   * Prints the agent's answer as text. If the agent has not recognized a server, the answer has
-   * only the agent's state.
+   * Prints the agent's answer as text. If the agent has recognized no server, the answer has a
+   * state but no product.
    */
   abstract void printText(JsonNode answer);
 

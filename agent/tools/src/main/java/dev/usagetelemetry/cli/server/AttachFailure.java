@@ -38,9 +38,9 @@ final class AttachFailure {
   }
 
   /**
-   * Returns whether a process is a JVM, on a system without {@code /proc}. The JDK's list of JVMs
-   * is trusted only on Windows, where attaching sends no signal. That list may have the id of a
-   * killed JVM, which now belongs to another program.
+   * Returns whether a process seems to be a JVM, going by its program's name, for systems without
+   * {@code /proc}. The JDK's list of JVMs may have stale ids, so it counts only on Windows, where
+   * attaching sends no signal.
    */
   private static boolean isKnownAsJvm(String pid) {
     var program = ProcessHandle.of(Long.parseLong(pid)).flatMap(each -> each.info().command());
@@ -48,7 +48,6 @@ final class AttachFailure {
         || (File.separatorChar == '\\' && RemoteJvm.isListed(pid));
   }
 
-  /** Returns the likely reason why a JVM has not loaded this jar when we attached to it. */
   static String reasonAfterAttaching(String pid, Path jar) {
     var root = Path.of("/proc", pid, "root");
     return Files.isDirectory(root) && !Files.exists(Path.of(root.toString(), jar.toString()))

@@ -27,8 +27,7 @@ final class Attachment {
   }
 
   /**
-   * Sends a query such as {@code status} to the agent in the JVM, and returns its JSON answer,
-   * which always has a {@code state}.
+   * Sends a query such as {@code status} to the JVM's agent, and returns its JSON answer.
    *
    * @throws Command.Failed if the JVM cannot be reached
    */
@@ -63,8 +62,10 @@ final class Attachment {
   }
 
   /**
-   * Returns why the JVM forbids agents, as newer Elasticsearch does, or empty if it allows them. It
-   * first makes sure that the process is a JVM at all, because attaching sends it a signal.
+   * Returns why the JVM forbids agents, as newer Elasticsearch does; empty if it allows them.
+   *
+   * @throws Command.Failed if the process cannot be reached, or is no JVM and so must not get the
+   * signal that attaching sends
    */
   private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {

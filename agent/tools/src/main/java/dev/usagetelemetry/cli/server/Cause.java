@@ -8,7 +8,6 @@ package dev.usagetelemetry.cli.server;
  */
 record Cause(String what, String advice) {
 
-  /** Returns the advice and any hints, as lines to append to the error. */
   String furtherLines(TypedCommand command) {
     return (advice.isEmpty() ? "" : "\n" + advice) + Hints.ofHandover(command);
   }

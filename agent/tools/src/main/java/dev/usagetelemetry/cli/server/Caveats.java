@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Warns the user before {@code preview} or {@code verify} runs a command, if some server that it
- * starts might not be opted out or stopped.
+ * Warns the user if {@code preview} or {@code verify} might fail to opt out or stop a server that
+ * the user's command starts.
  */
 final class Caveats {
 
@@ -31,8 +31,8 @@ final class Caveats {
   }
 
   /**
-   * Returns the warning lines for this command, or an empty list if everything that it starts is
-   * sure to be opted out and stopped.
+   * Returns the lines of a warning that some started processes might not be opted out or stopped;
+   * empty if there is no such risk.
    */
   static List<String> of(TypedCommand command, ProcessMark.Strength mark) {
     var caveats = new ArrayList<String>();

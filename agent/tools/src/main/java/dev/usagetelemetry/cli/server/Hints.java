@@ -8,16 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/**
- * Makes the hints that {@code preview} and {@code verify} append to an error. They name likely
- * causes that cannot be observed from outside the process.
- */
+/** Makes the hints at likely causes that {@code preview} and {@code verify} append to an error. */
 final class Hints {
 
   /** The error that HotSpot prints if it cannot read an agent's jar. */
   private static final String UNREADABLE_JAR = "Error opening zip file or JAR manifest missing";
 
-  /** The line that every JVM prints if {@code JAVA_TOOL_OPTIONS} is set. */
+  /** The start of the line that a JVM prints if {@code JAVA_TOOL_OPTIONS} is set. */
   private static final String PICKED_UP = "Picked up JAVA_TOOL_OPTIONS";
 
   /** A command's output is quoted in the error only if it has at most this many bytes. */
@@ -26,8 +23,8 @@ final class Hints {
   private Hints() {}
 
   /**
-   * Returns a warning that a server may still be running, if the command's script calls a program
-   * such as {@code systemctl}. Otherwise returns an empty string.
+   * Returns a warning that a server may still run, if the command's script calls a program such as
+   * {@code systemctl}; otherwise an empty string.
    */
   static String ofHandover(TypedCommand command) {
     return command
@@ -36,18 +33,13 @@ final class Hints {
         .orElse("");
   }
 
-  /**
-   * Returns hints on why a command has ended before its server started.
-   *
-   * @param output the file with the command's output
-   */
   static String ofEarlyEnd(TypedCommand command, Path output) throws IOException {
     return shortOutput(output) + ofToolOptions(command, output);
   }
 
   /**
    * Returns the command's output as indented lines if it is short, because it is then usually the
-   * error itself. Returns an empty string for long output.
+   * error itself; otherwise an empty string.
    */
   private static String shortOutput(Path output) throws IOException {
     if (Files.size(output) > MAX_QUOTED_BYTES) {

@@ -16,8 +16,8 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * Finds the jars and folders from which a server's JVM loads its classes. {@code preview} needs
- * them to expand a profile's lists of subtypes and methods.
+ * Finds the jars and folders from which a server's JVM loads its classes, so that a profile's
+ * {@code subtypes of ...} and {@code methods with ...} can be expanded.
  */
 final class LaunchClassPath {
 
@@ -28,7 +28,7 @@ final class LaunchClassPath {
 
   /**
    * Returns the existing jars and folders that the arguments of {@code java} name, or else those in
-   * the variable {@code CLASSPATH}.
+   * {@code CLASSPATH}, plus those in their manifests' {@code Class-Path}.
    *
    * @param directory the JVM's working directory
    */
@@ -52,8 +52,8 @@ final class LaunchClassPath {
 
   /**
    * Returns the class path of a running JVM, as far as {@code /proc} shows it. A launcher such as
-   * Tomcat's loads jars that no argument names, and opens them only when needed. So the result also
-   * has every jar that is in the same folder as an open jar.
+   * Tomcat's loads jars that no argument names, and opens them only when needed. So if such a jar
+   * is open, all jars in its folder are included.
    */
   static List<Path> of(ProcessFiles jvm) {
     try {
@@ -85,7 +85,7 @@ final class LaunchClassPath {
       try {
         words = StartedJvm.words(Files.readString(directory.resolve(word.substring(1))));
       } catch (IOException | InvalidPathException noArgumentFile) {
-        // There is no such file, so this is an ordinary argument that begins with "@".
+        // The file cannot be read, so take this for an ordinary argument that begins with "@".
       }
     }
     return words.stream()
@@ -100,7 +100,7 @@ final class LaunchClassPath {
           entries.add(directory.resolve(entry.replaceFirst("\\*$", "")).normalize());
         }
       } catch (InvalidPathException noPath) {
-        // The option belongs to the program and not to java, such as -p for a port.
+        // This is not a path, so the option probably belongs to the program and not to java.
       }
     }
     return entries;

@@ -13,8 +13,8 @@ final class OutputComparison {
   private OutputComparison() {}
 
   /**
-   * Returns the lines that only the run with the agent has printed. It ignores the agent's own
-   * lines, and differences in times and numbers.
+   * Returns the lines that only the run with the agent has printed, ignoring the agent's own lines
+   * and differences in times and numbers.
    *
    * @param ours the agent's messages, as its log shows them
    * @param option the JVM option that attached the agent, which many servers print
@@ -38,9 +38,9 @@ final class OutputComparison {
   }
 
   /**
-   * Returns whether this line is only the log's prefix (time, level and logger) for the disclosure,
-   * whose text begins on the next line. It looks for "telemetry" alone, because a pattern such as
-   * {@code %c{1}} shortens the logger's name.
+   * Returns whether this line is the log's prefix (time, level and logger) for the agent's
+   * disclosure, which begins on the next line. It looks only for "telemetry", because a pattern
+   * such as {@code %c{1}} shortens the logger's name.
    */
   private static boolean isBeforeOurDisclosure(List<String> lines, int index) {
     return index + 2 < lines.size()
@@ -49,8 +49,8 @@ final class OutputComparison {
   }
 
   /**
-   * Returns whether a line of the server's output looks as if the agent or its JVM option had
-   * caused it. It searches the whole line, because Jetty's log joins several lines into one.
+   * Returns whether the agent or its JVM option seems to have caused a line of the server's output.
+   * It searches the whole line, because Jetty's log joins several lines into one.
    */
   private static boolean isOurs(String line, String ours) {
     var bare = line.strip();
@@ -64,9 +64,9 @@ final class OutputComparison {
   }
 
   /**
-   * Returns whether a line looks like a field of a telemetry message. The last message of a run may
-   * be printed only in part and be missing from the ledger, but it has the same fields as earlier
-   * messages.
+   * Returns whether a line looks like a field of the agent's messages in {@code ours}. A run's last
+   * message may be half printed and missing from the ledger, but has the same fields as earlier
+   * ones.
    */
   private static boolean isOfAMessage(String bare, String ours) {
     return bare.startsWith("\"") && normalize(ours).contains(normalize(bare.replaceAll(",$", "")));

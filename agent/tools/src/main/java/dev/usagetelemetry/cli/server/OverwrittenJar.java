@@ -9,9 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Detects that somebody has overwritten the agent's jar, for example with {@code cp}, while a JVM
- * was using it. The agent in that JVM can then load no more classes, so it cannot report the
- * problem itself.
+ * Detects that the agent's jar was overwritten, as with {@code cp}, while a JVM was using it. That
+ * agent can load no more classes, so it cannot report the problem itself.
  */
 final class OverwrittenJar {
 
@@ -21,8 +20,8 @@ final class OverwrittenJar {
   private OverwrittenJar() {}
 
   /**
-   * Returns whether the JVM has the agent's jar open, and that file has changed since the JVM
-   * started. It is always false on other systems than Linux.
+   * Returns whether the JVM has the agent's jar open, and that file was modified more than two
+   * seconds after the JVM started. Always false outside Linux.
    */
   static boolean isIn(String pid) {
     var started = ProcessHandle.of(Long.parseLong(pid)).flatMap(jvm -> jvm.info().startInstant());

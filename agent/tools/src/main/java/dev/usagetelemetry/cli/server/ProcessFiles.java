@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a process's files in Linux's {@code /proc}; see proc(5). Each result is empty on other
- * systems, if the process has ended, or if this user may not read the file.
+ * Reads a process's files in Linux's {@code /proc}; see proc(5). A file counts as absent on other
+ * systems, if the process has ended, or if this user may not read it.
  */
 record ProcessFiles(long pid) {
 
   /**
-   * Checked before each read, because under Wine a Windows program sees a {@code /proc} whose
-   * process ids are not its own.
+   * Guards the reads of {@code /proc}, because under Wine a Windows program sees a {@code /proc}
+   * whose process ids are not its own.
    */
   private static final boolean IS_LINUX = "Linux".equals(System.getProperty("os.name"));
 
@@ -77,8 +77,8 @@ record ProcessFiles(long pid) {
   }
 
   /**
-   * Returns the process's command line and environment, as a fingerprint that changes when the
-   * process calls {@code exec}. It is empty during that call, and after the process has ended.
+   * Returns the process's command line and environment, as a fingerprint to detect an {@code exec}.
+   * It is empty during that call, after the process has ended, and outside Linux.
    */
   String program() {
     var commandLine = text("cmdline").orElse("");
@@ -95,7 +95,8 @@ record ProcessFiles(long pid) {
   }
 
   /**
-   * Returns the number of nested PID namespaces that the process is in. Each container adds one.
+   * Returns the number of nested PID namespaces that the process is in, or 1 if unknown. Each
+   * container adds one.
    */
   int depth() {
     return status("NSpid").map(ids -> ids.split("\t", -1).length).orElse(1);
@@ -110,8 +111,8 @@ record ProcessFiles(long pid) {
   }
 
   /**
-   * Returns whether the process has no handler for SIGQUIT. Attaching sends that signal, so it
-   * would kill a JVM that is still starting.
+   * Returns whether the process is known to have no handler for SIGQUIT. Attaching sends that
+   * signal, so it would kill a JVM that is still starting.
    */
   boolean wouldEndIfAttachedTo() {
     return status("SigCgt")

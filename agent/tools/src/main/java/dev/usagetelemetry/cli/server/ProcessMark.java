@@ -11,13 +11,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Marks this process so that all processes that it starts inherit the mark. The mark is a special
- * value in Linux's {@code /proc/self/coredump_filter}, which survives a cleared environment and a
- * change of user.
+ * Sets a special value in Linux's {@code /proc/self/coredump_filter}, which all started processes
+ * inherit, even with a cleared environment or as another user.
  *
- * <p>An agent takes the mark as an opt-out ({@link TrialMark}). We also use it to find a server
- * that has become a daemon and is no longer our descendant (decision 0028). An environment variable
- * is a second mark, for other systems and for scripts that set the filter themselves.
+ * <p>An agent takes that value as an opt-out ({@link TrialMark}), and we use it to find a server
+ * that has become a daemon (decision 0028). An environment variable also identifies the processes,
+ * for other systems and for scripts that set the filter themselves.
  */
 final class ProcessMark implements AutoCloseable {
 
@@ -55,9 +54,9 @@ final class ProcessMark implements AutoCloseable {
   private static final int SHARED = TrialMark.SET;
 
   /**
-   * The value of the environment variable that identifies the processes we start. It is the same
-   * for all three runs of {@code verify}, because a server may print its environment, and the
-   * outputs are compared.
+   * The value of the environment variable that identifies the processes we start. All three runs of
+   * {@code verify} share it, because their outputs are compared and a server may print its
+   * environment.
    */
   private final String value = UUID.randomUUID().toString();
 
@@ -72,9 +71,8 @@ final class ProcessMark implements AutoCloseable {
   }
 
   /**
-   * Sets this process's {@code coredump_filter} to a value that opts its children out: one that no
-   * other process has, or else a shared one. If the file cannot be set, only an environment
-   * variable identifies them.
+   * Sets this process's {@code coredump_filter}, if possible, to a value that opts its children out
+   * of telemetry. It prefers a value that no other process has, so that it also identifies them.
    */
   static ProcessMark claim() {
     var original = ProcessFiles.own().text(FILTER).orElse("").strip();
@@ -82,8 +80,8 @@ final class ProcessMark implements AutoCloseable {
       return new ProcessMark(original, Strength.VARIABLE_ONLY, 0);
     }
     for (var filter : candidates()) {
-      // Check again after setting the value: if two commands take it at once, at least one sees the
-      // other.
+      // Check again after setting coredump_filter: if two commands take the same value at once, at
+      // least one sees the other.
       if (isFree(filter) && set(Integer.toHexString(filter)) && isFree(filter)) {
         return new ProcessMark(original, Strength.OWN_FILTER, filter);
       }
@@ -131,15 +129,14 @@ final class ProcessMark implements AutoCloseable {
     return strength;
   }
 
-  /** Adds a variable to a command's environment by which we can recognize its processes later. */
   void addTo(Map<String, String> environment) {
     environment.put(VARIABLE, value);
   }
 
   boolean isOn(ProcessHandle process) {
     var files = ProcessFiles.of(process);
-    // Compare the namespace depth too, because a run inside a container may have picked the same
-    // value.
+    // Compare the PID namespace depth too, because a run inside a container may have picked the
+    // same coredump_filter.
     return (strength == Strength.OWN_FILTER
             && has(files, filter)
             && files.depth() == ProcessFiles.own().depth())

@@ -19,19 +19,14 @@ final class RemoteJvm {
     return VirtualMachine.list().stream().anyMatch(jvm -> jvm.id().equals(pid));
   }
 
-  /**
-   * Returns the names of the JVM's system properties.
-   *
-   * @throws IOException if attaching to the JVM fails
-   */
   static Set<String> propertyNames(String pid) throws IOException {
     return read(pid, VirtualMachine::getSystemProperties).stringPropertyNames();
   }
 
   /**
-   * Forces a garbage collection in a JVM that runs with {@code -XX:+DisableExplicitGC}, where the
-   * agent's own {@code System.gc()} before a preview does nothing. Asking {@code jcmd} for a heap
-   * histogram collects garbage on every version of Java.
+   * Forces a garbage collection if the JVM runs with {@code -XX:+DisableExplicitGC}, which disables
+   * the agent's own {@code System.gc()} before a preview. A heap histogram from {@code jcmd}
+   * collects garbage on every version of Java.
    */
   static void collectGarbageIfTheAgentCannot(String pid) {
     try {
@@ -45,7 +40,7 @@ final class RemoteJvm {
             .waitFor();
       }
     } catch (IOException noJcmd) {
-      // Without jcmd, the preview may show fields whose objects a later collection will take.
+      // Without a garbage collection, the preview may show fields that later messages lack.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

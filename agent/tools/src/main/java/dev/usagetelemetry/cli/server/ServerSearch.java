@@ -18,17 +18,16 @@ final class ServerSearch {
 
   enum Way {
     /**
-     * The server's message is read only from a temporary file that its agent writes. We attach to a
-     * JVM only after a failure, because Java 21 then prints a warning, which would disturb {@code
-     * verify}.
+     * The server's message is read only from a temporary ledger file. We attach to a JVM only after
+     * a failure, because Java 21 then prints a warning, which would disturb {@code verify}.
      */
     LEDGER,
     LEDGER_OR_QUESTION
   }
 
   /**
-   * A JVM counts as the server only after it has run this long. Before that, it may be a tool that
-   * the script runs first.
+   * We give up on a JVM's message only after watching it this long, because it may be a tool that
+   * the script runs before the server.
    */
   private static final Duration MIN_SERVER_AGE = Duration.ofSeconds(5);
 
@@ -49,9 +48,6 @@ final class ServerSearch {
     this.way = way;
   }
 
-  /**
-   * Records any new JVMs among the command's processes, and polls their agents if that is allowed.
-   */
   void poll() {
     command.processes().forEach(this::inspect);
     if (!command.isInBackground() || !running().isEmpty()) {
@@ -63,8 +59,9 @@ final class ServerSearch {
   }
 
   /**
-   * Inspects a process if it is new, or if it has executed another program since the last poll. A
-   * script named {@code java} may do that.
+   * Starts to watch a process if it is a JVM, and kills it if its agent could send despite our
+   * opt-out. A known JVM is inspected again after an {@code exec}, which a script named {@code
+   * java} may do.
    */
   private void inspect(ProcessHandle process) {
     var files = ProcessFiles.of(process);
@@ -82,7 +79,8 @@ final class ServerSearch {
     }
     jvms.put(process, new WatchedJvm(process, program, seen));
     if (seen.couldSend()) {
-      // Kill an agent that could send at once. A JVM that has just started may ignore SIGTERM.
+      // Kill the JVM at once, because its old agent could send. A JVM that has just started may
+      // ignore SIGTERM.
       process.destroyForcibly();
     }
   }
@@ -101,15 +99,14 @@ final class ServerSearch {
     return jvms.values().stream().anyMatch(jvm -> jvm.seen().couldSend());
   }
 
-  /** Returns whether the agent in any running JVM has answered that its server has started. */
   boolean hasStartedServer() {
     return running().stream().anyMatch(jvm -> jvm.isIn(AgentState.STARTED));
   }
 
   /**
-   * Returns why the run must be aborted: a JVM has an old agent that could really send, or the
-   * user's command has exited and its background processes have had no JVM for ten seconds. Empty
-   * if the run may go on.
+   * Returns why the run must be aborted, or empty if it may go on. Either a JVM has an old agent
+   * that could send, or the command has exited and its background processes have had no JVM for ten
+   * seconds.
    */
   Optional<Cause> reasonToEnd() {
     if (couldSend()) {
@@ -126,8 +123,8 @@ final class ServerSearch {
   }
 
   /**
-   * Returns whether waiting longer for a message is pointless: the run must be aborted, or each JVM
-   * that may be the server is known to deliver none.
+   * Returns whether waiting for a telemetry message is pointless, because the run must be aborted
+   * or the server's JVM is known to deliver none.
    */
   boolean isExhausted() {
     var servers = possibleServers(running());
@@ -140,9 +137,9 @@ final class ServerSearch {
   }
 
   /**
-   * Returns the JVMs that may be the server. It leaves out a JVM whose agent has seen no server
-   * class, such as Elasticsearch's launcher, unless a script has removed the variable that names
-   * the user's profile.
+   * Returns the JVMs that may be the server. A JVM whose agent has seen no server class, such as
+   * Elasticsearch's launcher, counts only if it has lost the variable that names the user's
+   * profile.
    */
   private List<WatchedJvm> possibleServers(List<WatchedJvm> all) {
     return all.stream()
@@ -150,15 +147,13 @@ final class ServerSearch {
         .toList();
   }
 
-  /** Sends a query to the agent in each running JVM, and returns the answers that come. */
   List<JsonNode> answers(String question) {
     return running().stream().flatMap(jvm -> jvm.ask(question).stream()).toList();
   }
 
   /**
-   * Returns why no message has come, as far as the started JVMs show it; empty if they do not, as
-   * when the profile is the cause. This attaches to the JVMs, so call it only after the run has
-   * failed.
+   * Returns why no telemetry message has come; empty if the started JVMs show no reason. It
+   * attaches to the JVMs, so call it only after the run has failed.
    */
   Optional<Cause> cause() {
     if (couldSend()) {
@@ -169,8 +164,9 @@ final class ServerSearch {
   }
 
   /**
-   * Returns why the server's JVM delivers no message; empty if a JVM may still deliver one. If all
-   * have ended, the last one is taken for the server, and the earlier ones for tools.
+   * Returns why the server's JVM delivers no telemetry message; empty if no reason is known or
+   * another JVM may still deliver one. If all JVMs have ended, the last one is taken for the
+   * server.
    */
   private Optional<Cause> obstacle() {
     var candidates = new ArrayList<>(running());

@@ -29,7 +29,7 @@ final class StartedCommand {
   /**
    * How the command has ended.
    *
-   * @param exit its exit status, or -1 if it had to be killed
+   * @param exit its exit status, or -1 if it did not stop within the grace period
    * @param took the time from our request to stop until its end
    */
   record Ended(int exit, Duration took) {}
@@ -73,8 +73,8 @@ final class StartedCommand {
   }
 
   /**
-   * Stops only the command's descendants, and waits for the command to exit by itself. This is for
-   * {@code strace}, which exits when the traced server has.
+   * Stops the processes that the command has started, and lets the command exit by itself within
+   * the grace period. This is for {@code strace}, which exits with the traced server.
    */
   Ended endDescendants() throws InterruptedException {
     return end(process.toHandle()::equals);

@@ -12,11 +12,9 @@ import java.util.regex.Pattern;
  * What {@code /proc} shows about a JVM that the user's command has started.
  *
  * @param change how the command has changed the settings that we gave it
- * @param agents the kinds of jars that the JVM's options attach
  * @param mayWriteLedger false if the JVM has lost our setting {@code ledger}, or runs as another
- *     user
- * @param hasLostProfiles whether the JVM has lost the variable that names the user's profile
- * @param hasOptOutVariable whether the JVM still has our opt-out variable
+ * user
+ * @param hasLostProfiles whether it has lost the variable that names the user's profile
  */
 record StartedJvm(
     Change change,
@@ -26,8 +24,8 @@ record StartedJvm(
     boolean hasOptOutVariable) {
 
   /**
-   * How a start script has changed the settings that make its JVM write a message into our
-   * temporary file at once.
+   * How a start script has changed the settings with which {@code preview} and {@code verify} get a
+   * JVM's first message.
    */
   enum Change {
     NONE(""),
@@ -70,8 +68,8 @@ record StartedJvm(
       List.of(TrialSettings.TOOL_OPTIONS, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   /**
-   * Returns whether a process is a JVM, going by its program's name. A launcher such as {@code
-   * jsvc} is recognized because it has loaded {@code libjvm.so}.
+   * Returns whether a process is a JVM: its program is named {@code java}, or it has loaded {@code
+   * libjvm.so}, as {@code jsvc} does.
    */
   static boolean isJvm(ProcessHandle process) {
     var files = ProcessFiles.of(process);
@@ -80,10 +78,6 @@ record StartedJvm(
         || files.text("maps").orElse("").contains("/libjvm.so");
   }
 
-  /**
-   * Inspects a JVM, and compares its environment and options with the settings that we gave to the
-   * command.
-   */
   static StartedJvm of(ProcessHandle process, TrialSettings settings) {
     var files = ProcessFiles.of(process);
     var variables = files.variables();
@@ -178,22 +172,21 @@ record StartedJvm(
     }
   }
 
-  /** Returns whether one of the JVM's visible options attaches this agent. */
   boolean hasAgent() {
     return agents.contains(AgentCopy.KNOWS_THE_MARK) || agents.contains(AgentCopy.IGNORES_THE_MARK);
   }
 
   /**
-   * Returns whether the JVM may have this agent: our settings seem unchanged, one of its options
-   * attaches the agent, or we cannot see all its options.
+   * Returns false only if the JVM surely lacks this agent, because the command has changed our
+   * settings and no JVM option can attach it.
    */
   boolean mayHaveAgent() {
     return change == Change.NONE || hasAgent() || agents.contains(AgentCopy.UNREADABLE);
   }
 
   /**
-   * Returns whether the JVM has an old release of the agent that is not opted out: it ignores the
-   * opt-out in {@code coredump_filter}, and has lost our opt-out variable.
+   * Returns whether the JVM's agent is not opted out: it is an old release that ignores {@code
+   * coredump_filter}, and has lost our opt-out variable.
    */
   boolean couldSend() {
     return agents.contains(AgentCopy.IGNORES_THE_MARK) && !hasOptOutVariable;

@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds and stops the processes that the user's command has started. That includes a daemon that is
- * no longer our descendant, as after Tomcat's {@code startup.sh}.
+ * Finds and stops the processes that the user's command has started, including a daemon that is no
+ * longer our descendant, as after Tomcat's {@code startup.sh}.
  *
- * <p>A process belongs to the command if it has our {@link ProcessMark}, or if its parent belonged
- * to the command at a poll. A process that existed before the command never does.
+ * <p>A process counts if it is newer than this object, and has our {@link ProcessMark} or a parent
+ * that counts.
  */
 final class StartedProcesses {
 
@@ -38,7 +38,6 @@ final class StartedProcesses {
     known.add(process);
   }
 
-  /** Returns the command's processes that are running now, sorted by process id. */
   List<ProcessHandle> running() throws InterruptedException {
     var running = scan();
     if (!running.isEmpty()) {
@@ -70,11 +69,10 @@ final class StartedProcesses {
   }
 
   /**
-   * Sends SIGTERM to the command's processes, and SIGKILL to those that are left after the grace
-   * period.
+   * Sends SIGTERM to the command's processes, and SIGKILL after the grace period.
    *
    * @param endsByItself selects processes that get no SIGTERM, but are waited for
-   * @return the processes that still run, because this user may not signal them
+   * @return the processes that still run, as when this user may not signal them
    */
   List<ProcessHandle> stop(Predicate<ProcessHandle> endsByItself, Duration grace)
       throws InterruptedException {
@@ -84,11 +82,11 @@ final class StartedProcesses {
   }
 
   /**
-   * Signals all processes, waits for their end, and repeats that for any processes that have
-   * appeared meanwhile. A new process is not signaled at once, because it may be the command with
-   * which a script stops its server.
+   * Signals the command's processes, waits for their end, and repeats that for new ones, for at
+   * most {@code atMost} in all. A new process is not signaled at once, because it may be how a
+   * script stops its server.
    *
-   * @param signal sends the signal, and returns whether that has worked
+   * @param signal sends the signal, and returns whether to wait for that process
    */
   private void signal(Predicate<ProcessHandle> signal, Duration atMost)
       throws InterruptedException {

@@ -6,8 +6,8 @@ import java.time.ZoneOffset;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The command {@code status}, which shows a running agent's product, consent, and last and next
- * message. Unlike {@code explain}, it reads no values from the server.
+ * The command {@code status}, which shows a running agent's product, consent, and the times of its
+ * last and next message. Unlike {@code explain}, it reads no values from the server.
  */
 @picocli.CommandLine.Command(
     name = "status",

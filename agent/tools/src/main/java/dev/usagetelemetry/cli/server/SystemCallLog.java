@@ -17,16 +17,14 @@ import java.util.regex.Pattern;
  * The network system calls of a server, parsed from a log of {@code strace}. {@code verify} uses
  * them to show that an opted-out agent contacts nobody.
  *
- * <p>The agent's threads are recognized by their names, which begin with {@code usage-telemetry}.
- * Linux keeps 15 characters of a name, and newer JVMs shorten it in the middle, as in {@code
- * usage-t..ission}.
+ * <p>The agent's threads have names that begin with {@code usage-telemetry}. Linux keeps 15
+ * characters, and newer JVMs shorten a name in the middle, as in {@code usage-t..ission}.
  *
- * @param all all calls that were seen
- * @param agentCalls the calls of the agent's threads, except {@code socket}. The JDK opens an
- *     unused socket to test for IPv6 when a JVM first uses a {@code FileChannel}, as the ledger's
- *     lock does.
+ * @param all the traced calls, except {@code bind} and {@code getsockname}
+ * @param agentCalls those of the agent's threads, except {@code socket}: the JDK opens one to test
+ * for IPv6 when a {@code FileChannel} is first used, as by the ledger's lock
  * @param contacted each {@code ADDRESS:PORT} and host name that any thread has contacted or looked
- *     up, except the process's own ports
+ * up, except the process's own ports
  */
 record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> contacted) {
 
@@ -52,8 +50,8 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
           "sin6?_port=htons\\((\\d+)\\).*?(?:inet_addr\\(|inet_pton\\(AF_INET6, )\"([^\"]+)\"");
 
   /**
-   * Matches a buffer that strace has printed in hexadecimal, and that may be a DNS query. Such a
-   * query has a header of 12 bytes, followed by the labels of the host name.
+   * Matches a buffer in strace's hexadecimal notation that is long enough for a DNS query: a header
+   * of 12 bytes, followed by a host name.
    */
   private static final Pattern DNS_QUERY = Pattern.compile("\"((?:\\\\x[0-9a-f]{2}){13,})\"");
 
@@ -135,7 +133,6 @@ record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> cont
     return address.find() ? address.group(1) : "";
   }
 
-  /** Returns the host name in a DNS query, or an empty set if the bytes are not a DNS query. */
   private static Set<String> nameIn(String bytes) {
     var question = HexFormat.ofDelimiter("").parseHex(bytes.replace("\\x", ""));
     var name = new StringBuilder();

@@ -11,19 +11,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Runs the user's command for {@code preview} and {@code verify}. Every process that the command
- * starts is opted out, and is stopped at the end, even if somebody interrupts this process.
+ * Runs the user's command for {@code preview} and {@code verify}. It opts the started processes out
+ * of telemetry and stops them at the end, even if this process is interrupted.
  */
 final class Trial implements AutoCloseable {
 
   /**
-   * The opt-out variable for the started command. It also reaches old agents that ignore the
-   * opt-out in {@code coredump_filter}, and systems without that file.
+   * The opt-out variable for the started command. It covers old agents that ignore the opt-out in
+   * {@code coredump_filter}, and systems without that file.
    */
   static final String OPT_OUT = "USAGE_TELEMETRY_OPTOUT";
 
   /**
-   * The grace period for the server if we are interrupted ourselves. It is short because we may
+   * How long the server gets to stop if this process is interrupted. It is short because we may
    * soon be killed, as Docker does after ten seconds.
    */
   private static final Duration INTERRUPTED_GRACE_PERIOD = Duration.ofSeconds(5);
@@ -46,8 +46,8 @@ final class Trial implements AutoCloseable {
   /**
    * Prepares to run a command, and warns if its processes might not be opted out or stopped.
    *
-   * @throws Command.Failed if the program does not exist, or is one such as {@code systemctl} that
-   *     has another process start the server
+   * @throws Command.Failed if the program cannot be run, or is one such as {@code systemctl} that
+   * has another process start the server
    */
   static Trial of(List<String> command, PrintWriter remarks) {
     var typed = new TypedCommand(command);
@@ -70,11 +70,7 @@ final class Trial implements AutoCloseable {
     return command;
   }
 
-  /**
-   * Starts the command once, with environment variables that opt it out and identify its processes.
-   *
-   * @throws Command.Failed if the program cannot be run
-   */
+  /** Starts the command, with environment variables that opt it out and identify its processes. */
   synchronized StartedCommand start(ProcessBuilder builder) {
     throwIfAborted();
     builder.environment().put(OPT_OUT, "true");
@@ -94,10 +90,6 @@ final class Trial implements AutoCloseable {
     return running;
   }
 
-  /**
-   * Stops the current run as {@link StartedProcesses#stop} does, and tells the user which processes
-   * could not be stopped.
-   */
   void stop(Predicate<ProcessHandle> endsByItself, Duration grace) throws InterruptedException {
     var left = processes.stop(endsByItself, grace);
     if (!left.isEmpty()) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrialProfiles {
 
-  /** If a JVM has opened no new jar for this long, we take its class path for complete. */
+  /** If a JVM has opened no new jar for this long, its class path counts as complete. */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(3);
@@ -36,7 +36,6 @@ final class TrialProfiles {
   private final Path folder;
   private final List<File> files;
 
-  /** The profiles whose lists of subtypes and methods have been expanded, by their files. */
   private final Map<File, NamedProfile> finished = new HashMap<>();
 
   private List<Path> lastClassPath = List.of();
@@ -51,12 +50,12 @@ final class TrialProfiles {
   }
 
   /**
-   * Returns the JVM option that attaches the agent. If a profile of the user has a list, the option
-   * also names copies of the profiles with expanded lists.
+   * Returns the JVM option that attaches the agent. If a user's profile has {@code subtypes of ...}
+   * or {@code methods with ...}, the option names a copy in which these are expanded.
    *
    * @param agent the option without arguments
-   * @param folder the folder for these copies
-   * @throws Command.Failed if a list cannot be expanded
+   * @param folder the folder for such copies
+   * @throws Command.Failed if expanding fails
    */
   static String agentOption(Trial trial, String agent, Path folder)
       throws IOException, InterruptedException {
@@ -87,8 +86,8 @@ final class TrialProfiles {
   }
 
   /**
-   * Writes the expanded profiles, and returns the paths of all profiles as a value for the setting
-   * {@code profiles}.
+   * Writes copies of the profiles in which lists such as {@code subtypes of ...} are expanded.
+   * Returns the paths of all profiles to use, as a value for the setting {@code profiles}.
    */
   private String writeCopies() throws IOException, InterruptedException {
     var words = trial.command().words();
@@ -110,7 +109,7 @@ final class TrialProfiles {
 
   /**
    * Tries to expand the profiles' lists of subtypes and methods from this class path, and returns
-   * whether that has worked. An empty or unchanged class path is not tried.
+   * whether that has worked. False for an empty or unchanged class path.
    */
   private boolean makeLists(List<Path> classPath) {
     if (classPath.isEmpty() || classPath.equals(lastClassPath)) {
@@ -136,6 +135,8 @@ final class TrialProfiles {
   /**
    * Runs the user's command until its JVM has opened enough jars to expand the profiles' lists of
    * subtypes and methods. There is no other way to learn a script's class path.
+   *
+   * @throws Command.Failed if they cannot be expanded
    */
   private void makeListsFromRunningJvm() throws IOException, InterruptedException {
     Progress.show("Starting the server once, to find its classes");

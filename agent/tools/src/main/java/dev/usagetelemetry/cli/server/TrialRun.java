@@ -18,17 +18,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Implements {@code preview -- COMMAND}. It starts the server with an opted-out agent whose first
- * message is due at once, reads that message from a temporary ledger, and stops the server. If the
- * command has changed these settings, it attaches to the JVM and asks for the message.
+ * Implements {@code preview -- COMMAND}. It starts the server with an opted-out agent, reads the
+ * first message from a temporary ledger, and stops the server. If no message arrives there, it
+ * attaches to the JVM and asks for one.
  */
 final class TrialRun {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
   /**
-   * The number of output lines that are searched for an error of the agent. The agent prints before
-   * the server does, and the whole output may be too long to read at each poll.
+   * Only this many lines at the start of the output are searched for an error of the agent. The
+   * agent prints before the server does, and the whole output may be too long to read at each poll.
    */
   private static final int MAX_SEARCHED_LINES = 1_000;
 
@@ -43,11 +43,10 @@ final class TrialRun {
   }
 
   /**
-   * Returns the server's first message, in the same JSON form as the answer to {@code preview PID}.
-   * If no message comes, the server's output is kept on disk for the user.
+   * Runs the server, and returns its first message in the JSON form of {@code preview PID}. On
+   * failure, the server's output is kept on disk.
    *
    * @param agent the JVM option that attaches the agent
-   * @throws Command.Failed if the command cannot be run, or no server has started
    */
   static JsonNode run(Trial trial, String agent) throws IOException, InterruptedException {
     var folder = Files.createTempDirectory("usage-telemetry-preview");
@@ -117,7 +116,7 @@ final class TrialRun {
   }
 
   /**
-   * Returns whether the agent has printed that a profile or a setting is invalid, in which case no
+   * Returns whether the agent has printed that a profile or a setting is invalid, so that no
    * message will come. Its other errors do not count, because they may come from a helper JVM, such
    * as one with an old Java.
    */
@@ -147,8 +146,8 @@ final class TrialRun {
   }
 
   /**
-   * Returns lines for an error message that say which of the profile's hooks have fired, or that no
-   * hooked class was loaded; an empty string if neither is known.
+   * Returns lines for an error that say which of the profile's hooks have fired, or that no hooked
+   * class was loaded; an empty string if neither is known.
    */
   private static String whyUnseen(List<JsonNode> answers) {
     for (var answer : answers) {
@@ -166,8 +165,8 @@ final class TrialRun {
   }
 
   /**
-   * Returns the failure of this run. Its text includes the agent's first log line, which may name
-   * an invalid profile or setting.
+   * Returns the exception for this failed run. It quotes the agent's first remark in the output, if
+   * any, which may name an invalid profile or setting.
    */
   private Command.Failed failed(String what, String why) throws IOException {
     try (var lines = Files.lines(output(), ISO_8859_1)) {
@@ -176,7 +175,7 @@ final class TrialRun {
       var agentLine =
           lines
               .filter(line -> line.startsWith("Usage telemetry"))
-              // Skip the line that introduces a logged message.
+              // Skip the agent's line that ends in a colon, which only introduces a logged message.
               .filter(line -> !line.endsWith(":"))
               .findFirst()
               .map(line -> new String(line.getBytes(ISO_8859_1), UTF_8));

@@ -7,7 +7,7 @@ import java.util.Objects;
 
 /**
  * The settings with which {@code preview} and {@code verify} make a JVM load the agent and write
- * its first message to a ledger file at once.
+ * its first message to a ledger file without the usual delay.
  *
  * @param agent the JVM option that attaches the agent
  */
@@ -17,7 +17,6 @@ record TrialSettings(String agent, Path ledger) {
   static final String FIRST_REPORT = "USAGE_TELEMETRY_FIRST_REPORT";
   static final String LEDGER = "USAGE_TELEMETRY_LEDGER";
 
-  /** Returns the variables to add to the environment of the user's command. */
   Map<String, String> variables() {
     var inherited = System.getenv().getOrDefault(TOOL_OPTIONS, "");
     return Map.of(
@@ -26,9 +25,6 @@ record TrialSettings(String agent, Path ledger) {
         LEDGER, ledger.toString());
   }
 
-  /**
-   * Returns whether a started process's environment still has the value that we gave this variable.
-   */
   boolean isKeptIn(Map<String, String> environment, String name) {
     return Objects.equals(variables().get(name), environment.get(name));
   }

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The command line that the user has given to {@code preview} or {@code verify}. It inspects the
- * arguments and the named scripts before anything runs.
+ * The command line that the user has given to {@code preview} or {@code verify} to start a server.
  */
 record TypedCommand(List<String> words) {
 
@@ -64,8 +63,8 @@ record TypedCommand(List<String> words) {
   }
 
   /**
-   * Returns the command's program if it is one such as {@code systemctl} or {@code docker}, which
-   * has another process start the server. Prefixes such as {@code sudo} are skipped.
+   * Returns the command's program if it has another process start the server, as {@code systemctl}
+   * and {@code docker} do. Prefixes such as {@code sudo} are skipped.
    */
   Optional<String> handover() {
     var previous = "";
@@ -84,17 +83,13 @@ record TypedCommand(List<String> words) {
     return Optional.empty();
   }
 
-  /**
-   * Returns whether this is a server's own script named {@code service}, and not the system's
-   * command.
-   */
   private static boolean isScriptOfTheUser(String word) {
     return word.endsWith("/service") && !word.matches("(/usr)?/s?bin/service");
   }
 
   /**
-   * Returns a program such as {@code systemctl} that the command's scripts mention. It is only a
-   * possibility, because the script may never reach that line.
+   * Returns a program such as {@code systemctl} that the command's scripts call, and that would
+   * start the server outside our control. The script may never reach that line.
    */
   Optional<String> possibleHandover() {
     return texts()
@@ -108,8 +103,8 @@ record TypedCommand(List<String> words) {
   }
 
   /**
-   * Returns the texts that a shell may run: the command's arguments, and the contents of the
-   * scripts that they name.
+   * Returns the texts that a shell may run: the command's words, and the contents of the scripts
+   * that they name. Empty if the command is {@code java}.
    */
   private Stream<String> texts() {
     var files = Stream.concat(program().stream(), words.stream().skip(1).map(File::new));
@@ -133,7 +128,6 @@ record TypedCommand(List<String> words) {
     return places.filter(File::isFile);
   }
 
-  /** Returns the text of a script, or an empty string for a binary or missing file. */
   private static String scriptIn(File file) {
     try {
       var text = new String(NamedFile.firstBytes(file, MAX_SCRIPT_BYTES), ISO_8859_1);

@@ -22,9 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The command {@code verify}, which tests that an opted-out agent does not affect a server. It runs
- * the server without the agent, then with an agent that makes a message every two seconds, and then
- * without it again. The third run is needed because a server may print some lines only at its first
- * start.
+ * the server without the agent, with it, and without it again. The third run is needed because a
+ * server may print some lines only at its first start.
  */
 @picocli.CommandLine.Command(
     name = "verify",
@@ -32,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class VerifyCommand extends Command {
 
   /**
-   * The settings of the run with the agent. It has an endpoint, so that only the opt-out can be
-   * what prevents sending.
+   * The environment of the run with the agent: a message every two seconds, and an endpoint, so
+   * that only the opt-out can be what prevents sending.
    */
   private static final Map<String, String> SPED_UP =
       Map.of(
@@ -82,8 +81,8 @@ public final class VerifyCommand extends Command {
     var first = runs.without("without", false, time);
     Progress.show("Running with the agent, opted out");
     var with = runs.with(SPED_UP, strace, time);
-    // Trace this run too, and let it last as long: some servers log warnings when strace slows them
-    // down.
+    // Give this last run the same tracing and duration as the run with the agent: some servers log
+    // warnings when strace slows them down.
     Progress.show("Running without the agent again");
     var again = runs.without("without-again", strace, with.runTime());
     Progress.done();
@@ -145,9 +144,9 @@ public final class VerifyCommand extends Command {
   }
 
   /**
-   * Checks that the agent's threads have made no network call. It also fails for any address that
-   * only the run with the agent has contacted, because the agent's code could run on a server's
-   * thread.
+   * Checks that the agent's threads have made no network call; skipped without strace. An address
+   * that only the run with the agent has contacted also fails, because the agent's code could run
+   * on a server's thread.
    */
   private void checkConnections(boolean strace, WatchedRun with, WatchedRun again)
       throws IOException {
@@ -168,8 +167,8 @@ public final class VerifyCommand extends Command {
   }
 
   /**
-   * Fails the check if the run with the agent has an additional line that is not recognizably the
-   * agent's.
+   * Adds a check to the report, which fails if only the run with the agent has printed a line that
+   * is not the agent's own.
    *
    * @param expected describes the agent's lines that are allowed in this stream
    */

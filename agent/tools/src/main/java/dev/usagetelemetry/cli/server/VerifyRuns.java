@@ -10,24 +10,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Runs the user's command for {@code verify}, with or without the agent.
- *
- * @param folder the folder in which each run gets a subfolder for its output
+ * Runs the user's command for {@code verify}, with or without the agent. Each run writes its output
+ * into a subfolder of {@code folder}.
  */
 record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
 
   private static final String FOREGROUND =
       "\nThe command must stay in the foreground, as \"catalina.sh run\" does, and \"startup.sh\" does not.";
 
-  /** Lets a started command run, and returns when the run should be stopped. */
+  /**
+   * Decides how long one run of the server lasts: its method blocks until the run should be
+   * stopped.
+   */
   private interface Watch {
     void letRun(StartedCommand process, ServerSearch search)
         throws IOException, InterruptedException;
   }
 
   /**
-   * Runs the command without adding the agent. It is still opted out, because it may attach an
-   * agent of its own.
+   * Runs the user's command without adding the agent. It is still opted out, because it may attach
+   * an agent of its own.
    *
    * @param calls whether to trace its network calls with strace
    */
@@ -37,10 +39,11 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
   }
 
   /**
-   * Runs the user's command with the agent for {@code time}. It waits up to three times as long for
-   * the first message, because a server starts much more slowly under strace.
+   * Runs the user's command with the agent for {@code time}, or up to three times as long until the
+   * first message comes, because a server starts much more slowly under strace.
    *
    * @param variables more environment variables for this run
+   * @param calls whether to trace its network calls with strace
    * @throws Command.Failed if no message comes
    */
   WatchedRun with(Map<String, String> variables, boolean calls, Duration time)

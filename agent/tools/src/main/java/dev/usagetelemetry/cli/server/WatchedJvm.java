@@ -8,15 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Tracks one JVM that the user's command has started: what {@code /proc} shows about it, and what
- * its agent has last answered.
- */
+/** Tracks one JVM that the user's command has started, and its agent's last reported state. */
 final class WatchedJvm {
 
   /**
-   * The poll interval for a JVM that has lost our settings. It will not write our ledger, so
-   * polling is the only way to learn its state.
+   * The poll interval for a JVM whose start script has changed our settings. It may never write our
+   * ledger, so only polling shows its state.
    */
   private static final Duration FAST_POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -37,10 +34,6 @@ final class WatchedJvm {
   private @Nullable JsonNode status;
   private @Nullable String unreachable;
 
-  /**
-   * Starts to track a JVM. {@code program} is its command line and environment when it was
-   * inspected.
-   */
   WatchedJvm(ProcessHandle process, String program, StartedJvm seen) {
     this.process = process;
     this.program = program;
@@ -95,8 +88,8 @@ final class WatchedJvm {
   }
 
   /**
-   * Records that the JVM is unreachable, unless it was first seen less than ten seconds ago. It is
-   * then not asked again, because each failed attempt may take ten seconds.
+   * Records that the JVM is unreachable, so that it is not queried again: each failed attempt may
+   * take ten seconds. Failures in the first ten seconds after we saw the JVM are ignored.
    */
   private void noteFailure(String why) {
     if (age().compareTo(ATTACH_GRACE_PERIOD) >= 0) {
@@ -109,7 +102,7 @@ final class WatchedJvm {
   }
 
   /**
-   * Returns why we will get no message from this JVM, or empty if one may still come.
+   * Returns why we will get no telemetry message from this JVM, or empty if no reason is known.
    *
    * @param needsLedger whether the message must come through the ledger, and not by attaching
    */

@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The result of one run of {@code verify}: the server's output, how it has ended, and its network
- * calls if strace was used.
+ * The result of one run of the server under {@code verify}.
  *
  * @param folder the folder with the run's output files
  * @param runTime the time until we asked it to stop

@@ -1,6 +1,6 @@
 /**
- * The commands that work with a server's JVM. {@code status}, {@code explain} and {@code preview
- * PID} query a running server, and {@code preview -- COMMAND} and {@code verify} start one.
+ * The commands that query or start a server's JVM: {@code status}, {@code explain}, {@code preview}
+ * and {@code verify}.
  */
 @NullMarked
 package dev.usagetelemetry.cli.server;
