@@ -6,10 +6,7 @@ import java.time.format.DateTimeParseException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Converters for command-line options with a limited range. They reject a bad value before anything
- * starts.
- */
+/** Converters that reject an out-of-range option before anything starts. */
 final class Bounds {
 
   private static final int HIGHEST_PORT = 65_535;

@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Reads the schemas and other facts about built-in products that the build has put into the jar.
- */
+/** Reads the data about built-in products that the build has put into the jar. */
 public final class BundledSchemas {
 
   private BundledSchemas() {}

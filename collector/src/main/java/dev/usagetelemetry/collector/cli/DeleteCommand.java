@@ -42,8 +42,8 @@ final class DeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   /**
-   * This command declares {@code --help} itself, because the standard help options include a {@code
-   * --version} that would clash with this command's own.
+   * The standard help options are not used, because their {@code --version} would clash with this
+   * command's own.
    */
   @Option(
       names = {"-h", "--help"},
@@ -94,8 +94,8 @@ final class DeleteCommand implements Callable<Integer> {
   private boolean isConfirmed;
 
   /**
-   * Accepts only a complete UUID as a receipt (the id by which a message can be deleted). {@link
-   * UUID#fromString} would read a truncated one as a different UUID.
+   * Accepts only a complete UUID as a message's receipt, because {@link UUID#fromString} would read
+   * a truncated one as a different UUID.
    */
   static final class Receipt implements ITypeConverter<UUID> {
     @Override
@@ -156,8 +156,8 @@ final class DeleteCommand implements Callable<Integer> {
   }
 
   /**
-   * Opens the data folder for writing. If a full disk has no room for the scratch folder, returns
-   * the read-only instance instead, with which a whole day can still be removed.
+   * Opens the data folder for writing. If that fails in a writable folder, as on a full disk,
+   * returns {@code asRead}, with which a whole day can still be removed.
    */
   private DataFolder toChange(DataFolder asRead) throws IOException {
     try {
@@ -171,8 +171,7 @@ final class DeleteCommand implements Callable<Integer> {
   }
 
   private Selection selection() {
-    // Reject empty values, so that an unset variable in a script cannot remove a condition and
-    // delete more than intended.
+    // Reject empty values, so that an unset variable in a script cannot widen the deletion.
     for (var option : spec.commandLine().getParseResult().matchedOptions()) {
       require(
           option.originalStringValues().stream().noneMatch(value -> value.matches("[\\s,'\"]*")),

@@ -26,8 +26,8 @@ final class FailureText {
   }
 
   /**
-   * Returns words for common file errors, whose messages in Java have only the file's name. Returns
-   * null for other errors.
+   * Returns words for a common file error, whose own message has only the file's name, or else
+   * null.
    */
   private static @Nullable String reason(FileSystemException failure) {
     if (failure instanceof NoSuchFileException) {

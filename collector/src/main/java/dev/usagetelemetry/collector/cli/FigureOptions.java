@@ -65,8 +65,8 @@ final class FigureOptions {
   }
 
   /**
-   * Validates the options, and returns the settings for what the figures may show, still without
-   * version lists and advisories.
+   * Validates the options, and returns what the figures may show. The caller must add the version
+   * lists and advisories.
    */
   PublicationPolicy rules(Products products) {
     var threshold = new Threshold(requireNonNullElse(minGroup, isOwnFleet ? 1 : MIN_GROUP));

@@ -14,11 +14,6 @@ final class GracefulShutdown implements AutoCloseable {
   private final CountDownLatch done = new CountDownLatch(1);
   private final Runnable action;
 
-  /**
-   * Installs the shutdown hook and the SIGTERM handler.
-   *
-   * @param action runs when the command is asked to stop
-   */
   GracefulShutdown(Runnable action) {
     this.action = action;
     Runtime.getRuntime().addShutdownHook(new Thread(this::delay));
@@ -26,8 +21,8 @@ final class GracefulShutdown implements AutoCloseable {
   }
 
   /**
-   * Installs a SIGTERM handler with {@code sun.misc.Signal}. It uses reflection, because javac
-   * warns about that class and not every JVM has it.
+   * Uses {@code sun.misc.Signal} by reflection, because javac warns about it and not every JVM has
+   * it.
    */
   private void handleTermination() {
     try {
@@ -72,7 +67,6 @@ final class GracefulShutdown implements AutoCloseable {
     stopRequested.await();
   }
 
-  /** Signals that the command has finished, so that the shutdown hook lets the JVM exit. */
   @Override
   public void close() {
     done.countDown();

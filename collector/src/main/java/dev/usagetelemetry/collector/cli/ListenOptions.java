@@ -26,8 +26,8 @@ final class ListenOptions {
   @Mixin private ServerOptions server;
 
   /**
-   * Returns the server's settings. This also validates the password and the tokens, so call it
-   * before any slow work or any change to a file.
+   * Returns the HTTP server's settings. It validates the page's password and the senders' tokens,
+   * so call it before slow work or changes to files.
    */
   Listening listening(boolean isOwnFleet) {
     return server.listening(port, perAddress, isOwnFleet);

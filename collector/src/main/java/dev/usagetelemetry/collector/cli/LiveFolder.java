@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The data folder of a long-running collector, together with its page and its background tasks. The
- * commands {@code run} and {@code store} share it, and differ only in where messages come from.
+ * The data folder of a long-running collector, with its page and its background tasks. The commands
+ * {@code run} and {@code store} both use this class.
  */
 final class LiveFolder {
 
@@ -40,10 +40,6 @@ final class LiveFolder {
   private final Archive archive;
   private final FileWatch deletions;
 
-  /**
-   * Opens the data folder, and reads the schemas, version lists and advisories that the options
-   * name.
-   */
   LiveFolder(
       Path folder,
       Period keep,
@@ -59,8 +55,8 @@ final class LiveFolder {
     this.inputs =
         new LiveInputs(known.reloaded(data, metrics), choice, figures.releases(), metrics, clock);
     this.rules = figures.rules(inputs.state().all());
-    // The archive gets all products, not just those in --products, so that other products' stored
-    // days are still converted to Parquet and expired.
+    // The archive ignores --products, so that other products' days are still converted to Parquet
+    // and expired.
     this.archive = new Archive(data, inputs.state().all());
     this.deletions = new FileWatch(List.of(data.deletionMark()));
   }
@@ -74,11 +70,9 @@ final class LiveFolder {
   }
 
   /**
-   * Starts the background tasks that convert days to Parquet, remove expired days, renew the page
-   * and reload changed files.
+   * Starts the background tasks, and returns a supplier of the documents to serve.
    *
    * @param isReady whether messages can be stored, for the health check
-   * @return a supplier of the documents that the server currently serves
    */
   Supplier<Documents> start(DayWriter writer, BooleanSupplier isReady) {
     ArchiveMaintenance.start(archive, writer, keep);

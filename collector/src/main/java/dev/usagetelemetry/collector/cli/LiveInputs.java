@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The current schemas, version lists and advisories of a running collector, reloaded when their
- * files change. A broken file of one kind does not keep the other kinds from being reloaded.
+ * A running collector's schemas, version lists and advisories. Each kind is reloaded when its files
+ * change, even if another kind is broken.
  */
 final class LiveInputs {
   /**
@@ -59,10 +59,7 @@ final class LiveInputs {
     return state;
   }
 
-  /**
-   * Returns a supplier of a value that {@code maker} computes from the current state, and computes
-   * again whenever the state changes.
-   */
+  /** Returns a supplier of a value that {@code maker} recomputes whenever the state changes. */
   synchronized <T> Supplier<T> derived(Function<State, T> maker) {
     var value = new AtomicReference<>(maker.apply(state));
     followers.add(next -> value.set(maker.apply(next)));

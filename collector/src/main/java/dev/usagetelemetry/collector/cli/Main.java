@@ -79,21 +79,18 @@ public final class Main implements Runnable {
   }
 
   /**
-   * Switches to the root locale and to UTF-8 output, because numbers are formatted into SQL and
-   * into files, which must be the same on every machine.
+   * Switches to the root locale and, except on Windows, to UTF-8 output, so that SQL and files are
+   * the same on every machine.
    */
   private static void ignoreLocale() {
     Locale.setDefault(Locale.ROOT);
-    // Not on Windows, whose console needs its own code page.
+    // Keep the output's encoding on Windows, whose console needs its own code page.
     if (File.separatorChar == '/') {
       System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8));
     }
   }
 
-  /**
-   * A command line that expands each {@code @file} argument with {@link OptionsFile} instead of
-   * picocli's own reader.
-   */
+  /** A command line that expands {@code @file} arguments with {@link OptionsFile}. */
   private static final class WithOptionsFiles extends CommandLine {
     WithOptionsFiles() {
       super(new Main());
@@ -124,8 +121,8 @@ public final class Main implements Runnable {
   }
 
   /**
-   * Prints one line for an expected failure, and returns exit status 1. Any other exception is a
-   * bug, and is rethrown for its stack trace.
+   * Prints one line and returns exit status 1 for an I/O error, an SQL error or a bad argument. Any
+   * other exception is a bug, and is rethrown for its stack trace.
    */
   private static int failed(Exception failure, CommandLine command) throws Exception {
     if (failure instanceof UncheckedIOException wrapper) {

@@ -16,15 +16,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces each {@code @file} argument with the words in that file. It is used instead of picocli's
- * own reader, which takes every backslash for an escape and every {@code #} for a comment, and does
- * not handle a byte order mark.
+ * Expands {@code @file} arguments into the words in that file. Picocli's own reader is not used,
+ * because it takes every backslash for an escape and every {@code #} for a comment, and does not
+ * handle a byte order mark.
  */
 final class OptionsFile {
 
   /**
-   * Matches a quoted value in which every backslash escapes a backslash or a quote. Releases up to
-   * 1.1.0 required such escapes, so these values are still unescaped.
+   * Matches a double-quoted value in which every backslash escapes a backslash or a double quote.
+   * Releases up to 1.1.0 required such escapes.
    */
   private static final String ESCAPED = "\"(?<escaped>(?:[^\"\\\\]++|\\\\[\\\\\"])*+)\"(?=\\s|$)";
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** The option {@code --schema}, which adds products beyond the built-in products. */
+/** The option {@code --schema}, which adds a product or replaces a built-in product's schema. */
 final class ProductOptions {
 
   @Option(
@@ -58,7 +58,6 @@ final class ProductOptions {
     return schemas().stream().map(NamedSchema::id).distinct().toList();
   }
 
-  /** Returns the products as a value that is reloaded when a schema file changes. */
   Reloaded<Products> reloaded(MeterRegistry metrics) throws IOException {
     return new Reloaded<>(
         "schema",
@@ -68,8 +67,8 @@ final class ProductOptions {
   }
 
   /**
-   * Returns the products as a value that is reloaded when a schema file or the list of deleted
-   * fields changes. Each load saves a copy of new schemas in the data folder.
+   * Returns the products, reloaded when a schema file or the list of deleted fields changes. New
+   * schemas are copied into the data folder.
    */
   Reloaded<Products> reloaded(DataFolder data, MeterRegistry metrics) throws IOException {
     var files =

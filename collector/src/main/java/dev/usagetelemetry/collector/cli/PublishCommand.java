@@ -110,8 +110,8 @@ final class PublishCommand implements Callable<Integer> {
         data == null
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
             : figures(data, products, policy);
-    // Write the "What we collect" page of each product from --schema even if it has no figures yet,
-    // because the agent's text in the server's log links to that page.
+    // Write the "What we collect" page even for a --schema product without figures, because the
+    // server's log links to it.
     Publication.writeDictionaries(known.ids(), choice.of(products), policy.withServices(), to);
     Publication.write(figures, products, to);
     Publication.writeNotices(
@@ -133,8 +133,8 @@ final class PublishCommand implements Callable<Integer> {
   }
 
   /**
-   * Computes the figures from OpenSearch. It first copies all messages into a temporary data
-   * folder, so that the usual DuckDB queries can be used.
+   * Computes the figures from a temporary copy of OpenSearch's messages, so that the usual DuckDB
+   * queries can be used.
    */
   private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy)
       throws Exception {

@@ -108,8 +108,8 @@ final class QueryCommand implements Callable<Integer> {
       throws IOException, SQLException, InterruptedException {
     var today = LocalDate.now(Clock.systemUTC());
 
-    // The page notes days that are dated in the future. A query's result has no place for that
-    // note, so it goes to standard error.
+    // A query's result has no place for the note about days dated in the future, so it goes to
+    // standard error.
     DayNotes.future(messages, today)
         .ifPresent(note -> spec.commandLine().getErr().println("query: " + note.words()));
     var policy = figureOptions.policy(products);

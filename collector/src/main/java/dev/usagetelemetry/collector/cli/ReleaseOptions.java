@@ -22,9 +22,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * The options {@code --versions} and {@code --advisories}, which describe the releases of products.
- */
+/** The options {@code --versions} and {@code --advisories}. */
 final class ReleaseOptions {
 
   @Option(
@@ -72,8 +70,8 @@ final class ReleaseOptions {
   }
 
   /**
-   * Returns the version lists as a value that is reloaded when a file changes. The value is empty
-   * if no list was given.
+   * Returns the version lists, reloaded when a file changes. The value is empty if no list was
+   * given.
    */
   Reloaded<Optional<ReleasedVersions>> versions(Supplier<Products> products, MeterRegistry metrics)
       throws IOException {
@@ -93,7 +91,6 @@ final class ReleaseOptions {
         });
   }
 
-  /** Returns the advisories as a value that is reloaded when a file changes. */
   Reloaded<Advisories> advisories(Supplier<Products> products, MeterRegistry metrics)
       throws IOException {
     return new Reloaded<>(

@@ -22,7 +22,7 @@ final class Reloaded<T> {
 
   interface Reader<T> {
     /**
-     * Reads the files, and throws if any is broken.
+     * Reads the value from the files.
      *
      * @param before the previous value, or null for the first read
      */
@@ -36,8 +36,8 @@ final class Reloaded<T> {
   private T value;
 
   /**
-   * Reads the files for the first time. A failure is thrown here, because there is no earlier value
-   * to fall back on.
+   * Reads the files for the first time, and throws on failure, because there is no earlier value to
+   * keep.
    */
   Reloaded(String option, List<Path> paths, MeterRegistry metrics, Reader<T> reader)
       throws IOException {
@@ -53,7 +53,7 @@ final class Reloaded<T> {
   }
 
   /**
-   * Reads the files again if they have changed, and returns whether there is a new value.
+   * Reads the files again if they have changed, and returns true if it did so successfully.
    *
    * @param isOutdated true to force a read, because another input of the value has changed
    */

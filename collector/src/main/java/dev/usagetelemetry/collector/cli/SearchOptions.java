@@ -38,8 +38,8 @@ final class SearchOptions {
   }
 
   /**
-   * Parses {@code opensearch:URL}. It rejects a URL with credentials, because the URL is logged and
-   * is visible in the process list.
+   * Parses {@code opensearch:URL}. Credentials are rejected, because the URL is visible in the log
+   * and the process list.
    */
   static URI url(String name) {
     if (!name.matches("opensearch:https?://[^/@]+/?")) {

@@ -37,8 +37,8 @@ final class ServerOptions {
   private @Nullable Path keyStore;
 
   /**
-   * Returns the server's settings. This also validates the password and the tokens, so call it
-   * before any slow work or any change to a file.
+   * Returns the HTTP server's settings. It validates the page's password and the senders' tokens,
+   * so call it before slow work or changes to files.
    */
   Listening listening(int port, int perAddress, boolean isOwnFleet) {
     var access = Access.of(System.getenv(), isOwnFleet);

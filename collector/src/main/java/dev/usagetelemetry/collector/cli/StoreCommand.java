@@ -115,8 +115,8 @@ final class StoreCommand implements Callable<Integer> {
   }
 
   /**
-   * Rejects options that would have no effect and so would mislead, such as {@code --own-fleet}
-   * when no page is served.
+   * Rejects the server's options without {@code --port}, and the page's options if no page is
+   * served, because they would have no effect.
    */
   private void requireNoUnusedOption() {
     refuseUnless(port != null, "--port", "server");

@@ -10,8 +10,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converts a path as users type it: with quotes that a shell has passed on, or with a leading
- * {@code ~}, which no shell expands in {@code --data=~/messages}.
+ * Converts a path as users type it: in quotes, or with a leading {@code ~}, which shells do not
+ * expand in {@code --data=~/messages}.
  */
 final class TypedPath implements ITypeConverter<Path> {
 
@@ -35,17 +35,14 @@ final class TypedPath implements ITypeConverter<Path> {
     }
   }
 
-  /** Returns an argument without the spaces and quotes around it. */
+  /** Strips the spaces around an argument, and then one pair of matching quotes. */
   static String unquoted(String typed) {
     return typed.strip().replaceFirst("^(['\"])(.*)\\1$", "$2");
   }
 
   /**
-   * Opens a collector's data folder for reading. It checks the path first, because a mistyped path
-   * would otherwise just give an empty page.
-   *
-   * @throws IllegalArgumentException if the path is missing, is a file, or is one product's
-   *     subfolder
+   * Opens a data folder for reading. It rejects a missing path, a file, and one product's
+   * subfolder, which would otherwise just give an empty page.
    */
   static DataFolder messages(Path folder) throws IOException {
     if (!Files.exists(folder)) {

@@ -18,10 +18,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule of {@code publish --alert}, which is met when a number of nodes has dropped. The last day
- * is compared with the same weekday a week earlier, because many nodes are off on weekends.
+ * A rule of {@code publish --alert}, which is met when a number of nodes has dropped by more than
+ * chance explains. The last day is compared with a week earlier, because many nodes are off on
+ * weekends.
  *
- * @param percent the percentage by which the number must have dropped
+ * @param percent the smallest drop that counts
  */
 public record Rule(Kind kind, int percent) {
 
@@ -52,11 +53,7 @@ public record Rule(Kind kind, int percent) {
    */
   private static final int MIN_DEVIATIONS = 3;
 
-  /**
-   * Parses a rule such as {@code dip} or {@code version=50%}.
-   *
-   * @throws IllegalArgumentException if the text is not a rule
-   */
+  /** Parses a rule such as {@code dip} or {@code version=50%}, and rejects any other text. */
   public static Rule of(String typed) {
     var rule = TYPED.matcher(typed.toLowerCase(Locale.ROOT));
     if (!rule.matches()) {
@@ -67,10 +64,7 @@ public record Rule(Kind kind, int percent) {
     return new Rule(kind, rule.group(2) == null ? kind.percent : Integer.parseInt(rule.group(2)));
   }
 
-  /**
-   * Returns a line of text for each product or version that meets this rule, with the numbers
-   * before and after.
-   */
+  /** Returns an alert text for each product or version that meets this rule. */
   public List<String> met(Figures figures) {
     var lines = new ArrayList<String>();
     for (var product : figures.products()) {
@@ -89,8 +83,8 @@ public record Rule(Kind kind, int percent) {
   }
 
   /**
-   * Returns whether a product has stopped reporting within the last week. After that week, the
-   * alert ends, so that it does not repeat for a year.
+   * Returns whether a product last reported two to seven days before the figures were made. The
+   * upper limit keeps the alert from repeating for a year.
    */
   private static boolean isSilent(ProductFigures product, Figures figures) {
     var yesterday = figures.made().minusDays(1);
@@ -100,13 +94,13 @@ public record Rule(Kind kind, int percent) {
   }
 
   /**
-   * Checks for a drop if the last day has too few installations for its nodes to be shown. It
-   * compares the installations of a week earlier with the most that a hidden group can have.
+   * Returns an alert text if a product's installations have dropped within a week to too few to be
+   * shown. It assumes that as many remain as the threshold can hide.
    */
   private Optional<String> collapsed(ProductFigures product, Threshold threshold) {
     return product.chart("installations").map(Point::of).orElse(List.of()).stream()
-        // The line may have a gap exactly a week earlier, so the two days before that are accepted
-        // too.
+        // The chart may have no point exactly a week earlier, so also accept the two days before
+        // that.
         .filter(point -> !point.since().isAfter(product.day().minusDays(WEEK)))
         .filter(point -> point.since().isAfter(product.day().minusDays(WEEK + 3)))
         .max(Comparator.comparing(Point::since))
@@ -130,9 +124,9 @@ public record Rule(Kind kind, int percent) {
                 .map(Point::figure)
                 .findFirst()
                 .orElse(null);
-        // If the version now has too few installations for a number, assume the most nodes that it
-        // can have: all nodes outside the shown versions, or one below the threshold. That
-        // remainder is doubled if "other" is hidden too, because one shown number is then
+        // A version with too few installations has no number today, so assume the larger of two
+        // bounds: one less than the minimum group size, and the nodes outside the shown versions.
+        // The latter is doubled if the group "other" is hidden, because one shown number is then
         // approximate.
         var today = points.stream().filter(point -> point.since().equals(product.day())).toList();
         var named = today.stream().filter(point -> !point.series().equals(Grouping.OTHER)).toList();

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The messages in one request, in any format that the agent or a relay sends. The format is
- * detected from the body, because an agent may be configured with any URL.
+ * The messages in one request. Their format is detected from the body, because an agent may be
+ * configured with any URL.
  *
  * @param reply the response to send once all messages are stored
  */
@@ -25,10 +25,11 @@ record Batch(List<StoredMessage> messages, Reply reply) {
    * Parses a request. An invalid message among valid messages is left out, because a retry would
    * not fix it.
    *
-   * @param held accounts for the memory of the decompressed body, which is about as large as the
-   *     parsed messages
-   * @param leftOut receives the refusal of each invalid message, except a refusal that is thrown
-   * @throws RefusedRequest if the request is unreadable or has only invalid messages
+   * @param held accounts for the decompressed body, which takes about as much memory as the parsed
+   * messages
+   * @param leftOut receives each refusal of a message that is not thrown
+   * @throws RefusedRequest if the request is unreadable, is past a limit, or has only invalid
+   * messages
    */
   static Batch read(
       Post post,
@@ -72,10 +73,6 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     return new Batch(messages, encoding.success(records.size() - messages.size(), reason));
   }
 
-  /**
-   * Returns the valid messages, and passes the refusals of the invalid ones to {@code leftOut}. If
-   * there are refusals but no valid message, throws the first refusal.
-   */
   private static List<StoredMessage> messages(
       List<Envelope> envelopes,
       Post post,
@@ -86,8 +83,8 @@ record Batch(List<StoredMessage> messages, Reply reply) {
     var refused = new ArrayList<RefusedRequest>();
     var messages = new ArrayList<StoredMessage>();
     for (var envelope : envelopes) {
-      // A stored message can be larger than the request: when an unknown counter is dropped from a
-      // section, all its known counters are listed explicitly.
+      // A message that has lost a value counts toward the memory limit again, because it can grow:
+      // when an unknown counter is dropped, all known counters of its section are listed.
       var grown = 0;
       try {
         var delivery = envelope.open();

@@ -42,7 +42,10 @@ final class CloudEvents {
     }
   }
 
-  /** Returns the product id in an event's {@code source}, or an empty string if there is none. */
+  /**
+   * Returns the id in a {@code source} of the form {@code /usage-telemetry/ID}, or else an empty
+   * string.
+   */
   static String product(String source) {
     return source.startsWith(SOURCE) ? source.substring(SOURCE.length()) : "";
   }

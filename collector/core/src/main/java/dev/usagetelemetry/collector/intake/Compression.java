@@ -10,7 +10,6 @@ import java.util.zip.InflaterInputStream;
 /** Decompresses the body of a request, which a relay may have compressed. */
 final class Compression {
 
-  /** The supported compressions, as a value for the header {@code Accept-Encoding}. */
   static final String SUPPORTED = "gzip, deflate";
 
   private static final int BUFFER_BYTES = 64 * 1024;
@@ -18,9 +17,8 @@ final class Compression {
   private Compression() {}
 
   /**
-   * Returns the decompressed body, or the body itself if it is not compressed.
-   *
-   * @param held accounts for the memory of the decompressed bytes
+   * Returns the decompressed body, which is charged to {@code held}, or the body itself if it is
+   * not compressed.
    */
   static byte[] unpack(Post post, byte[] body, HeldBytes held) throws RefusedRequest {
     var encoding = post.encoding();
@@ -28,8 +26,8 @@ final class Compression {
       return body;
     }
     try {
-      // Measure the size in a first pass, so that a small body that expands to gigabytes is refused
-      // without taking memory.
+      // Measure the size first, so that a body that expands to gigabytes is refused without taking
+      // memory.
       var length = length(encoding, body, post.maxDecompressedBytes());
       held.add(length);
       var unpacked = new byte[length];

@@ -1,18 +1,18 @@
 package dev.usagetelemetry.collector.intake;
 
 /**
- * A value that was removed from a message before storing, because no schema allows it.
+ * A value that was removed from a message, because no schema allows it.
  *
- * @param field the field's name. It is untrusted text from the sender only for an unknown field,
- *     and otherwise a name from a schema
+ * @param field the dotted path of the field, or of the map that held the value. For an unknown
+ * field, it is untrusted text from the sender
  */
 record Dropped(Reason reason, String field) {
-  /** The part of the value that no schema of the product allows. */
+  /** Why the value was dropped. */
   enum Reason {
     UNKNOWN_FIELD,
-    /** A section of counts or versions by name has a name that no schema lists. */
+    /** A map from names to counts or versions has a name that no schema lists. */
     UNKNOWN_TOKEN,
-    /** A known field has a word that no schema lists, or a value of the wrong type. */
+    /** A known field has a value that no schema allows, such as an unlisted word. */
     UNKNOWN_VALUE
   }
 }

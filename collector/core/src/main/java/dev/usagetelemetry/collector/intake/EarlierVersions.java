@@ -25,9 +25,8 @@ final class EarlierVersions {
   private EarlierVersions() {}
 
   /**
-   * Shortens a long commit hash to twelve characters, or a version to the longest prefix that ends
-   * before a separator and that {@code fits} accepts. Returns empty if there is no result that
-   * fits.
+   * Shortens a long commit hash to twelve characters, or a version to the longest prefix before a
+   * separator that {@code fits} accepts. Returns empty for other text, or if no result fits.
    */
   static Optional<String> shorten(String text, Predicate<String> fits) {
     if (COMMIT.matcher(text).matches()) {

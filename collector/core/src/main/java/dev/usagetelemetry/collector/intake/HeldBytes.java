@@ -16,9 +16,7 @@ final class HeldBytes {
   }
 
   /**
-   * Adds bytes to this request's share of memory.
-   *
-   * @throws RefusedRequest if all requests together now exceed the limit
+   * Charges bytes to this request, and refuses it if all requests together now exceed the limit.
    */
   void add(long bytes) throws RefusedRequest {
     own.addAndGet(bytes);

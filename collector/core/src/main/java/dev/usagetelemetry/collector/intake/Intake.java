@@ -17,27 +17,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Receives messages over HTTP: parses each request, stores its messages, and replies once they are
- * durable. Parsing runs on a worker pool that requests for the page do not use, and no thread waits
- * for the disk.
+ * Receives messages over HTTP, and replies once they are durably stored. Parsing has its own worker
+ * pool, apart from requests for the page, and no thread waits for the disk.
  */
 public final class Intake {
 
   /**
-   * The limit for requests in progress. At 1,000 messages a second, a request waits for at most two
-   * seconds.
+   * The limit for requests in progress. A collector that stores 1,000 messages a second works them
+   * off in two seconds.
    */
   private static final int MAX_CONCURRENT_REQUESTS = 2_000;
 
   /**
-   * The number of a batch's messages that are queued at once. A whole batch may exceed the store's
+   * How many of a batch's messages are queued at once, because a whole batch may exceed the store's
    * queue.
    */
   private static final int CHUNK_SIZE = 500;
 
   /**
-   * The size of the thread pool. It is at least four, because each request blocks a thread for some
-   * seconds while Kafka is down.
+   * At least four threads, because each request blocks one for some seconds while Kafka is down.
    */
   private static final int WORKERS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
@@ -45,8 +43,8 @@ public final class Intake {
   private static final long STORE_TIMEOUT_SECONDS = 15;
 
   /**
-   * How often the counts of refused messages are stored. They are batched so that a flood of
-   * refusals cannot fill the disk.
+   * Counts of refused messages are stored only this often, so that a flood of refusals cannot fill
+   * the disk.
    */
   private static final long REFUSAL_FLUSH_INTERVAL_MILLIS = 10_000;
 
@@ -63,10 +61,10 @@ public final class Intake {
   private final AtomicLong bytesInProgress = new AtomicLong();
 
   /**
-   * Creates the intake and its worker pool.
+   * Creates the intake.
    *
-   * @param maxPerMinute the number of requests allowed for each address, or 0 for no limit
-   * @param proxies the trusted proxies, whose forwarding headers give the sender's address
+   * @param maxPerMinute the requests allowed for each address, or 0 for no limit
+   * @param proxies the proxies whose forwarding headers are trusted
    */
   public Intake(
       Vertx vertx,
@@ -99,14 +97,13 @@ public final class Intake {
     refusals.store().join();
   }
 
-  /** Counts a POST to a path that accepts no messages as a refusal. */
   public void countMisdirected(Post post) {
     refusals.count(post, RefusedRequest.unknownProduct());
   }
 
   /**
-   * Receives and stores the messages of a request. A refusal does not fail the future, but becomes
-   * an error reply in the sender's protocol.
+   * Receives and stores the messages of a request. A refusal yields an error reply, not a failed
+   * future.
    */
   public Future<Reply> receive(HttpServerRequest request, Post post) {
     return admit(request, post)
@@ -114,7 +111,6 @@ public final class Intake {
         .otherwise(failure -> failed(post, failure));
   }
 
-  /** Counts a POST without a valid sender token as refused, and returns its error reply. */
   public Reply refuseUnauthorized(Post post, RefusedRequest refused) {
     refusals.countUnauthorized(post, refused);
     return failed(post, refused);
@@ -159,8 +155,8 @@ public final class Intake {
   }
 
   /**
-   * Stores a chunk of the batch, starting at index {@code from}, and continues with the next chunk
-   * once it is durable. Must run on a worker thread.
+   * Stores the batch from index {@code from}, one durable chunk after another. Must run on a worker
+   * thread.
    */
   private Future<Reply> store(Batch batch, int from) throws NotStored {
     var messages = batch.messages();
@@ -183,14 +179,13 @@ public final class Intake {
   }
 
   /**
-   * Returns the notices (such as security advisories) for the product that the request's path or
-   * header names.
+   * Answers a request for the notices (such as advisories) of the product in its path or header.
    */
   public Reply notices(Post asIfPosted) {
     return notices.get().of(reader.get().productOf(asIfPosted.product(), asIfPosted.named()));
   }
 
-  /** Returns whether the collector has a schema for the product, and so accepts its messages. */
+  /** Returns whether the collector accepts messages of the product with this id. */
   public boolean knows(String product) {
     return reader.get().knows(product);
   }

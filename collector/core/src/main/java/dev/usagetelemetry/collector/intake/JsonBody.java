@@ -103,8 +103,8 @@ final class JsonBody {
   }
 
   /**
-   * Returns a refusal with only the line and column of the error. The parser's own message is not
-   * used, because it quotes the sender's text.
+   * Returns a refusal with only the error's position, because the parser's message quotes the
+   * sender's text.
    */
   static RefusedRequest notJson(JacksonException malformed) {
     var where = malformed.getLocation();
@@ -116,8 +116,8 @@ final class JsonBody {
   }
 
   /**
-   * Translates Jackson's message about an exceeded limit, which mentions Jackson's own methods,
-   * into a reason for the sender.
+   * Translates Jackson's message about a limit, which names its methods, into a reason for the
+   * sender.
    */
   private static String limit(String words) {
     if (words.contains("nesting")) {
@@ -131,8 +131,8 @@ final class JsonBody {
   }
 
   /**
-   * Checks the depth and the string lengths of a single message, whose limits are stricter than
-   * those of the whole request.
+   * Enforces the limits on depth and string length for one message, which are stricter than a
+   * request's.
    */
   static void requireSmall(JsonNode message) throws RefusedRequest {
     if (depth(message) > MAX_MESSAGE_DEPTH) {

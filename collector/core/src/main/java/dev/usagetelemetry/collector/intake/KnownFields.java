@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class KnownFields {
   /**
-   * Replaces a cluster member's state that no schema lists, so that the member is still counted.
+   * The placeholder for a cluster member's state that no schema lists, so that the member still
+   * counts.
    */
   private static final String NO_STATE = "Unknown";
 
@@ -34,8 +35,8 @@ final class KnownFields {
   private KnownFields() {}
 
   /**
-   * Removes the values that the product does not allow from {@code message}, lists their fields in
-   * the message as unknown, and returns which fields lost a value and why.
+   * Removes the values that the product does not allow from {@code message}, and returns which
+   * fields lost a value and why.
    */
   static List<Dropped> keep(ObjectNode message, Product product) {
     var known = new KnownFields();
@@ -68,8 +69,8 @@ final class KnownFields {
       var name = path.isEmpty() ? key : path + "." + key;
       var isToken = !path.isEmpty() && isToken(key);
       if (below == null) {
-        // An unknown key in a section of counts or versions by name is data from the sender, so
-        // only the section's path is recorded.
+        // In a map from names to counts or versions, an unknown key is the sender's data, so only
+        // the map's path is recorded.
         var isWord = isToken || (!path.isEmpty() && isList(allowed));
         dropped.add(
             isWord
@@ -133,9 +134,9 @@ final class KnownFields {
   }
 
   /**
-   * Adds an explicit zero or "none" for each key that the schema lists for this section but the
-   * sender did not send. Once an unknown key was dropped, a missing key no longer means "none",
-   * because a later schema may list the dropped key.
+   * Adds 0 or "none" to a map of counts or versions for each name that a schema lists but the
+   * sender did not send. After an unknown name was dropped, absence no longer means "none", because
+   * a later schema may list that name.
    */
   private static void markUnsent(ObjectNode tally, AllowedValues allowed, Set<String> sent) {
     var zero = NODES.numberNode(0);

@@ -54,10 +54,9 @@ final class LossLog {
   }
 
   /**
-   * Counts one loss, and logs {@code line} unless this product and reason were logged within the
-   * hour.
+   * Counts one loss, and logs {@code line} at most hourly for each product and reason.
    *
-   * @param product must never be text from a sender, so that the number of series is bounded
+   * @param product must never be a sender's text, so that the number of series is bounded
    */
   void count(String product, Enum<?> reason, Supplier<String> line) {
     var series = series(product, reason);
@@ -72,7 +71,8 @@ final class LossLog {
   private synchronized boolean isDue(Series series) {
     var now = clock.instant();
     var until = quietUntil.getOrDefault(series, now);
-    // The second condition keeps a clock that was set back from extending the quiet hour.
+    // The second condition keeps a clock that was set back from suppressing the log for over an
+    // hour.
     if (now.isBefore(until) && !now.plus(LOG_INTERVAL).isBefore(until)) {
       return false;
     }

@@ -9,14 +9,14 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 
 /**
- * Receives the body of a request, with limits on its size and time. After a refusal, the rest of
- * the body is read and discarded, because a sender that is still writing would not see the reply.
+ * Receives the body of a request, with limits on its size and time. After a refusal, it keeps
+ * reading and discarding, because a sender that is still writing would otherwise miss the reply.
  */
 final class MessageBody {
 
   /**
-   * The size limit for a body, enough for the message of a cluster of 10,000 nodes. An ordinary
-   * message has about 1,000 bytes.
+   * The size limit for one message, enough for a cluster of 10,000 nodes. An ordinary message has
+   * about 1,000 bytes.
    */
   static final int MAX_BYTES = 512 * 1024;
 
@@ -38,7 +38,6 @@ final class MessageBody {
   /**
    * Returns a future for the complete body, which fails with a {@link RefusedRequest} past a limit.
    *
-   * @param maxBytes the size limit in bytes
    * @param held accounts for the body's memory. If the future succeeds, the caller must release it
    */
   static Future<Buffer> of(HttpServerRequest request, Vertx vertx, int maxBytes, HeldBytes held) {
@@ -94,7 +93,7 @@ final class MessageBody {
 
   /**
    * Aborts a request whose body is still arriving. HTTP/2 resets only the stream, because other
-   * requests may share the connection; HTTP/1 has to close the connection.
+   * requests may share the connection.
    */
   private void stop() {
     if (request.isEnded()) {

@@ -28,7 +28,7 @@ public final class MessageReader {
   private final UnknownFields unknown;
   private final ServiceLabels labels;
 
-  /** Creates a reader that drops service labels. */
+  /** Creates a reader that never stores a service label (the operator's name for a service). */
   public MessageReader(Products products, UnknownFields unknown) {
     this(products, unknown, new ServiceLabels(false, new SimpleMeterRegistry(), Clock.systemUTC()));
   }
@@ -44,15 +44,14 @@ public final class MessageReader {
     return products.all().stream().map(Product::id).toList();
   }
 
-  /** Registers a product's counters of dropped values and dropped labels at 0. */
   void expect(String product) {
     unknown.expect(product);
     labels.expect(product);
   }
 
   /**
-   * Warms up by reading a synthetic message, because the first read loads classes, which takes
-   * seconds on a busy machine.
+   * Reads a synthetic message, because the first read loads classes, which takes seconds on a busy
+   * machine.
    */
   void warmUp() {
     for (var product : products.all().stream().limit(1).toList()) {
@@ -61,7 +60,7 @@ public final class MessageReader {
             JsonBody.parse("{\"version\":\"1.0.0\",\"uptime\":\"00:00:01\"}".getBytes(UTF_8));
         read(product, "", new Delivery("", null, body), notALoss -> {});
       } catch (RefusedRequest alsoReadsIt) {
-        // A refusal is harmless here: this synthetic message only serves to load the classes.
+        // A refusal is harmless: this message only serves to load the classes.
       }
     }
   }
@@ -93,11 +92,8 @@ public final class MessageReader {
   }
 
   /**
-   * Finds the message's product, and validates the message against that product's schemas.
-   *
-   * @param inPath the product id in the URL, or an empty string
-   * @param inHeader the product id in the request's header, or an empty string
-   * @param service the request's service label, or an empty string
+   * Finds the message's product, and validates the message against its schemas. The product ids
+   * from the URL and the header, and the service label, are empty strings if absent.
    */
   StoredMessage read(String inPath, String inHeader, String service, Delivery delivery)
       throws RefusedRequest {

@@ -17,11 +17,7 @@ public final class Networks {
     this.rules = rules;
   }
 
-  /**
-   * Parses IP addresses and networks in CIDR notation.
-   *
-   * @throws IllegalArgumentException if an entry is neither
-   */
+  /** Parses IP addresses and networks in CIDR notation, and rejects any other entry. */
   public static Networks of(List<String> networks) {
     return new Networks(networks.stream().map(String::strip).map(Networks::rule).toList());
   }
@@ -40,7 +36,6 @@ public final class Networks {
         "\"" + network + "\" is not an address or a network such as 10.0.0.0/8");
   }
 
-  /** Returns whether the text is an IP address within one of the networks. */
   public boolean contain(@Nullable String address) {
     var parsed = address == null ? null : NetUtil.createInetAddressFromIpAddressString(address);
     return parsed != null && contain(parsed);

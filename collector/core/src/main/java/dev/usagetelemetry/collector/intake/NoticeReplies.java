@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Builds the HTTP replies that carry a product's notices (such as security advisories). Only
- * senders that ask for notices get them.
- */
+/** Builds the HTTP replies that carry a product's notices, such as security advisories. */
 public final class NoticeReplies {
 
   private static final String HEADER = "Usage-Telemetry-Notices";
@@ -35,9 +32,9 @@ public final class NoticeReplies {
   }
 
   /**
-   * Returns the reply for a stored batch: the product's notices (such as advisories) if there are
-   * any and an agent asked for them, and otherwise the batch's own reply. An agent sends a single
-   * message in JSON, whereas a relay may send any number.
+   * Returns the product's notices (such as advisories) if there are any and an agent asked for
+   * them, and otherwise the batch's own reply. Only a request with a single message in JSON counts
+   * as an agent's.
    */
   Reply after(Batch batch, Post post) {
     var isOfAnAgent =
@@ -56,8 +53,8 @@ public final class NoticeReplies {
   }
 
   /**
-   * Returns a reply with the product's notices (advisories, releases and ends of support), the same
-   * file that the command {@code publish} writes.
+   * Returns a reply with the product's file of notices (such as advisories), as {@code publish}
+   * writes it.
    */
   public Reply file(String product) {
     return reply(requireNonNull(documents.files().get(product), product));
@@ -69,8 +66,8 @@ public final class NoticeReplies {
   }
 
   /**
-   * Answers a request that only asks for a product's notices (such as advisories): with the
-   * notices, with 204 if there are none, or with 404 if the product is unknown.
+   * Returns a reply with a product's notices (such as advisories), with 204 if there are none, or
+   * with 404 if {@code product} is empty.
    */
   public Reply of(Optional<String> product) {
     return product

@@ -42,17 +42,11 @@ sealed interface OtlpEncoding permits OtlpJson, OtlpProtobuf {
 
   String nameOfScope(Slice scope) throws RefusedRequest;
 
-  /**
-   * Parses a log record.
-   *
-   * @param uidKey the key of the attribute that holds the record's unique id
-   */
   LogEntry entry(Slice logRecord, String uidKey) throws RefusedRequest;
 
   /**
-   * Returns OTLP's success reply, which is a partial success if records were rejected.
-   *
-   * @param reason why one of the records was rejected; ignored if {@code rejected} is 0
+   * Returns OTLP's success reply, or a partial success with {@code reason} if records were
+   * rejected.
    */
   Reply success(int rejected, String reason);
 

@@ -81,10 +81,6 @@ final class OtlpJson implements OtlpEncoding {
         ObjectReadContext.empty(), slice.bytes(), slice.offset(), slice.length());
   }
 
-  /**
-   * Advances the parser to the value of {@code field} and returns true, or to the end of the object
-   * and returns false.
-   */
   private static boolean findValue(JsonParser in, Field field) {
     var wanted =
         switch (field) {

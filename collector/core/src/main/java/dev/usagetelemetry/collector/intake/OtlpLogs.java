@@ -83,8 +83,8 @@ final class OtlpLogs {
   }
 
   /**
-   * Returns the name in the first slice, or an empty string if it is missing or unreadable. A batch
-   * can hold other services' records, which must not fail the request.
+   * Returns the service or scope name in the first slice, or an empty string if it is missing or
+   * unreadable. Other services' records must not fail the request.
    */
   private static String name(List<Slice> given, NameReader reader) {
     try {
@@ -112,8 +112,8 @@ final class OtlpLogs {
       }
       return Optional.empty();
     }
-    // Prefer the record's uid as the idempotency key, because a relay drops the agent's HTTP
-    // headers but keeps the record's attributes.
+    // Prefer the record's uid as the idempotency key, because a relay drops HTTP headers but keeps
+    // attributes.
     var own = entry.uid().orElse(key == null ? null : key + "/" + place);
     return isMessage(scope, entry)
         ? Optional.of(new Delivery(product, own, entry.body()))

@@ -21,10 +21,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/**
- * Reads and answers OTLP in Protobuf, which relays send by default, with OpenTelemetry's own
- * classes.
- */
+/** Reads and answers OTLP in Protobuf, the default encoding of relays. */
 final class OtlpProtobuf implements OtlpEncoding {
 
   static final OtlpProtobuf INSTANCE = new OtlpProtobuf();
@@ -34,8 +31,8 @@ final class OtlpProtobuf implements OtlpEncoding {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /**
-   * The field number of {@code message} in {@code google.rpc.Status}, the only field that OTLP
-   * uses. Writing it directly avoids a library of 2 MB.
+   * The field number of {@code message} in {@code google.rpc.Status}. Writing that field directly
+   * avoids a library of 2 MB.
    */
   private static final int MESSAGE_OF_STATUS = 2;
 

@@ -6,13 +6,10 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/**
- * The product-specific fields of a message, which help to recognize its product: all fields outside
- * the sections that every product has.
- */
+/** The fields in a message's product-specific sections, which help to recognize its product. */
 final class OwnFields {
 
-  /** The sections that the agent adds to the message of every product. */
+  /** The sections of a message that are not specific to its product. */
   private static final Set<String> COMMON = Set.of("environment", "components");
 
   private record Field(String section, String key) {

@@ -8,17 +8,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the collector takes from the path and the headers of a POST request.
+ * What the collector takes from the path and the headers of a POST request. A missing text is
+ * empty.
  *
- * @param product the product id in the path, or an empty string
+ * @param product the product id in the path
  * @param isAtLogsPath whether the path ends with {@code /v1/logs}, as with OpenTelemetry's
- *     exporters
- * @param named the product id in the header, or an empty string
+ * exporters
+ * @param named the product id in the header
  * @param encoding the {@code Content-Encoding}
  * @param type the {@code Content-Type}
- * @param key the idempotency key, which is the same in each retry, or null
+ * @param key the idempotency key, or null
  * @param source the source of a CloudEvent whose attributes a relay has moved into headers
- * @param service the unvalidated service label for all its messages, or an empty string
+ * @param service the unvalidated service label for all its messages
  */
 public record Post(
     String product,
@@ -76,8 +77,8 @@ public record Post(
   }
 
   /**
-   * Returns the size limit for the decompressed body. It is higher than the limit for one message,
-   * because a relay puts the messages of many servers into one request.
+   * Returns the size limit for the decompressed body. It exceeds the limit for one message, because
+   * relays send batches.
    */
   int maxDecompressedBytes() {
     return otlp().isPresent() ? MAX_OTLP_BYTES : JsonBody.MAX_BYTES;

@@ -10,8 +10,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Decides which product a message belongs to, and refuses a message that was posted to another
- * product's URL. A request can name the product in its path, in a header and in an envelope.
+ * Decides which product a message belongs to. A request can name the product in its path, in a
+ * header, and in an envelope such as OTLP.
  */
 final class ProductFinder {
 
@@ -25,8 +25,8 @@ final class ProductFinder {
   private static final String UNRECOGNIZED = "jvm";
 
   /**
-   * How many of a message's fields a schema must lack before the message counts as another
-   * product's. One is not enough, because a vendor may have added a field.
+   * A message can count as another product's only if the schema lacks at least this many of its
+   * fields. One is not enough, because a vendor may have added a field.
    */
   private static final int MIN_FOREIGN_FIELDS = 2;
 
@@ -45,8 +45,9 @@ final class ProductFinder {
    *
    * @param inPath the product id in the URL, or an empty string
    * @param inHeader the product id in the header, or an empty string, as from agents up to
-   *     1.0.0-rc.2
-   * @throws RefusedRequest if the product is unknown, or is not the product in the path
+   * 1.0.0-rc.2
+   * @throws RefusedRequest if no product is found, or if the path decides the product and the
+   * message belongs to another
    */
   Product find(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
     // The product in an envelope wins over the path, because earlier releases accepted an envelope
@@ -92,9 +93,9 @@ final class ProductFinder {
               .anyMatch(release -> release.profile().equals(Optional.of(named)))
           || (isRenamed && named.equals(NAMED_BY_OPERATOR));
     }
-    // This older schema does not say which server it describes, and may lack the fields of later
-    // releases. Refuse only an unrecognized server's message, or one that names another known
-    // product while the schema lacks more than half of its fields.
+    // This older schema does not name its server, and may be out of date. So refuse a message only
+    // if its server is unrecognized, or if it names another known product and the schema lacks over
+    // half of the message's fields.
     var other = known.find(named).filter(each -> !each.name().equals(product.name()));
     var fields = OwnFields.of(message);
     return !named.equals(UNRECOGNIZED)
@@ -102,9 +103,9 @@ final class ProductFinder {
   }
 
   /**
-   * Returns whether a message that names no product clearly belongs to another product: that
-   * product's schema has all of its fields, and this product's schema lacks several. It is false
-   * for an old schema that names no agent profile, which may simply be out of date.
+   * Returns whether a message clearly belongs to another product, whose schema has all of its
+   * product-specific fields while this product's lacks several. It is false if this product's
+   * schema is too old to name its server, and so may be out of date.
    */
   private boolean hasFieldsOfAnother(Product product, JsonNode message) {
     var fields = OwnFields.of(message);

@@ -26,7 +26,6 @@ public final class RateLimiter {
    */
   private static final int MAX_ADDRESSES = 200_000;
 
-  /** The request counts of one minute, by hashed address. */
   private record Minute(long number, ConcurrentHashMap<Long, AtomicInteger> counts) {}
 
   private record Key(long day, SecretKeySpec secret) {}
@@ -51,9 +50,6 @@ public final class RateLimiter {
     return maxPerMinute == 0 || count(address) <= maxPerMinute;
   }
 
-  /**
-   * Counts a request, and returns the number of requests from its address in the current minute.
-   */
   public int count(String address) {
     var counts = counts();
     return counts

@@ -17,9 +17,7 @@ import java.util.stream.Stream;
 
 /** Reports refused messages in {@code /metrics}, in the log, and as stored counts for the page. */
 final class Refusals {
-  /**
-   * The metric's product label for a request that names no product, or a product without a schema.
-   */
+  /** The metric's product label for a request that names no accepted product. */
   private static final String NO_PRODUCT = "unknown";
 
   private enum Reason {

@@ -45,7 +45,6 @@ public final class RefusedRequest extends Exception {
     this.product = product;
   }
 
-  /** Returns a copy of this refusal that is attributed to a known product. */
   RefusedRequest of(String id) {
     return new RefusedRequest(status, reason, code, id);
   }

@@ -21,7 +21,6 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
 
   private static final Set<Integer> RETRYABLE_STATUSES = Set.of(408, 429, 503);
 
-  /** Returns a plain-text reply of one line, such as the reason for a refusal. */
   public static Reply text(int status, String line) {
     return new Reply(status, Map.of(TYPE, TEXT), Buffer.buffer(line + "\n"))
         .withAdvice(RetryDelay.AGENT);
@@ -60,7 +59,6 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
     return text(refused.status(), refused.reason()).withCodeOf(refused);
   }
 
-  /** Returns the error reply for a failure, in the format that an OTLP sender expects. */
   static Reply failed(Throwable failure, OtlpEncoding encoding) {
     var refused = refusal(failure);
     return encoding
@@ -85,7 +83,6 @@ public record Reply(int status, Map<String, String> headers, Buffer body) {
     return new Reply(status, Map.copyOf(all), body);
   }
 
-  /** Sends this reply, unless the response has already ended or the connection is closed. */
   public void to(HttpServerRequest request) {
     var response = request.response();
     if (response.ended() || response.closed()) {

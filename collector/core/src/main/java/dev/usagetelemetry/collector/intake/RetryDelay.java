@@ -8,13 +8,13 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 enum RetryDelay {
   /**
-   * The longest delay for an agent, which adds up to 25% to it and gives up on a message 15 minutes
-   * after the first attempt.
+   * An agent is told to wait at most 700 seconds, because it adds up to 25% and gives up 15 minutes
+   * after the first attempt. > AGE
    */
   AGENT(700),
   /**
-   * The longest delay for a relay. OpenTelemetry's Collector drops a batch as soon as a wait would
-   * end more than 300 seconds after the first attempt, and this value allows several attempts.
+   * A relay is told to wait at most 60 seconds, which allows several attempts. OpenTelemetry's
+   * Collector drops a batch if a wait would end over 300 seconds after the first attempt.
    */
   RELAY(60);
 

@@ -26,9 +26,8 @@ public final class SenderAddresses {
   }
 
   /**
-   * Returns the sender's address, or the address of a trusted proxy that does not forward it.
-   *
-   * @param peer the address at the other end of the connection
+   * Returns the sender's address as trusted proxies have forwarded it, or else {@code peer}, the
+   * address at the other end of the connection.
    */
   public String address(@Nullable String peer, MultiMap headers) {
     var address = String.valueOf(peer);
@@ -61,10 +60,6 @@ public final class SenderAddresses {
     return hops;
   }
 
-  /**
-   * Strips the port from a forwarded address such as {@code 192.0.2.1:4711} or {@code
-   * [2001:db8::1]:4711}.
-   */
   private static String withoutPort(String hop) {
     var text = hop.strip().toLowerCase(Locale.ROOT);
     if (text.startsWith("[")) {

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Decides whether a message's service label is stored: only with {@code --own-fleet}, and only if
- * it is valid. Otherwise the message is stored without its label.
+ * Decides whether a message's service label (the operator's name for a service) is stored: only
+ * with {@code --own-fleet}, and only if it is valid.
  */
 public final class ServiceLabels {
   /** The syntax of a valid service label, the same as the agent enforces. */

@@ -4,9 +4,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts the dropped values that no schema allows, by product and reason, and by field name.
- * Senders can invent any number of names, so only the first 100 well-formed ones get their own
- * metric series, and the rest count as "other".
+ * Counts the values that were dropped because no schema allows them. Senders can invent field
+ * names, so only the first 100 well-formed names get their own metric series, and the rest count as
+ * "other".
  */
 public final class UnknownFields {
 

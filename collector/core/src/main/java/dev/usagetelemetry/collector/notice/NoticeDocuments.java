@@ -21,9 +21,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON notices (advisories, releases and ends of support) that agents get for each product and
- * component. They are built only from the {@link Catalog}, so they reveal nothing about stored
- * messages.
+ * The JSON notices (advisories, releases and ends of support) that agents get. They are built
+ * without reading stored messages, so they reveal nothing about those messages.
  */
 public final class NoticeDocuments {
 
@@ -35,8 +34,8 @@ public final class NoticeDocuments {
   private static final int MAX_COMPONENTS = 30;
 
   /**
-   * The notices of each product, component and library as a JSON object, by id. They are kept as
-   * text, because each response is concatenated from several of them.
+   * The JSON notices of each product, component and library, by id. They are text, because a
+   * response concatenates several.
    */
   private final Map<String, String> byId = new HashMap<>();
 
@@ -45,8 +44,8 @@ public final class NoticeDocuments {
   private final Map<String, String> files = new TreeMap<>();
 
   /**
-   * For each product and each component in it, the keys of the component's libraries whose versions
-   * that product's messages lack.
+   * The libraries whose versions go unreported when one product runs inside another, by the id of
+   * the outer and then of the inner product.
    */
   private final Map<String, Map<String, List<String>>> unreported = new HashMap<>();
 
@@ -102,9 +101,8 @@ public final class NoticeDocuments {
   }
 
   /**
-   * Returns the ids of the components that a product may contain: those in its built-in
-   * description, plus all frameworks and containers if the product is itself one of these or is not
-   * built in.
+   * Returns the ids of the components that a product may contain: its built-in list of parts, plus
+   * all frameworks and containers if it is one itself or is not built in.
    */
   private static List<String> usualComponents(
       Product product, Map<String, BuiltInProfile> builtIn) {
@@ -119,18 +117,16 @@ public final class NoticeDocuments {
   }
 
   /**
-   * Returns the notices as static files by product id, each with the product's usual components.
-   * They are for a web server that does not inspect the posted message.
+   * Returns the notices as static files by product id, for a web server that does not inspect
+   * messages. Each file also covers the components that the product may contain.
    */
   public Map<String, String> files() {
     return Collections.unmodifiableMap(files);
   }
 
   /**
-   * Returns the JSON with the notices of a product, its libraries and the given components, or
-   * empty if none of them has notices.
-   *
-   * @param components the ids of the components
+   * Returns the JSON with the notices of a product and of up to 30 of its libraries and the given
+   * components, or empty if none of them has notices.
    */
   public Optional<String> about(String product, List<String> components) {
     var known =
@@ -156,9 +152,8 @@ public final class NoticeDocuments {
   }
 
   /**
-   * Returns the JSON with a component's notices. It also names, without advisories, each library of
-   * the component that the outer product does not report, so that the agent can say that those are
-   * not checked.
+   * Returns a component's JSON notices. They name the component's libraries that the outer product
+   * does not report, so that the agent can call those unchecked.
    */
   private String ofComponent(String id, String product) {
     var text = requireNonNull(byId.get(id));
@@ -172,8 +167,8 @@ public final class NoticeDocuments {
   }
 
   /**
-   * Returns a joiner that appends a {@code components} array to the JSON object {@code document}.
-   * Each text added to the joiner becomes an element of that array.
+   * Returns a joiner whose elements become a {@code components} array in the JSON object {@code
+   * document}.
    */
   private static StringJoiner withComponents(String document) {
     return new StringJoiner(

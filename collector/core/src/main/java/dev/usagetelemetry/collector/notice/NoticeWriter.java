@@ -15,14 +15,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes what agents are told about one product or component (its releases, ends of support and
- * advisories), as docs/endpoint.md describes.
+ * Writes the releases, ends of support and advisories of one product, as docs/endpoint.md
+ * describes.
  */
 final class NoticeWriter {
 
   /**
-   * The size limit for the release lines in a notice. The limits of all parts must add up to less
-   * than 256 KiB, because the agent discards a larger response.
+   * The size limit for a notice's release lines (such as 2.4). The limits of all parts must total
+   * less than 256 KiB, because the agent discards a larger response.
    */
   private static final int MAX_LINES_BYTES = 50_000;
 
@@ -32,14 +32,13 @@ final class NoticeWriter {
   private static final int MAX_UNCLEAR_BYTES = 5_000;
 
   /**
-   * Limits the packages listed for an advisory, because Kafka's have a package for each Scala
-   * version.
+   * Limits the packages listed for an advisory, because Kafka has a package for each Scala version.
    */
   private static final int MAX_PACKAGES = 3;
 
   /**
-   * Matches the advisory ids that the agent will print. Other ids are left out, because they could
-   * be arbitrary text.
+   * Matches the advisory ids that the agent will print. An advisory with another id is listed
+   * without it, because that id could be arbitrary text.
    */
   private static final Pattern ID =
       Pattern.compile(
@@ -86,9 +85,9 @@ final class NoticeWriter {
   }
 
   /**
-   * Adds the version ranges for which advisories may be missing. Returns false if the whole list
-   * must be marked incomplete instead, because the ranges do not fit or one has no end. Agents of
-   * 1.0.0 understand only that mark, and must learn of a doubt that covers all later versions.
+   * Adds the version ranges for which advisories may be missing. Returns false if they do not fit
+   * or one has no end. The caller must then mark all advisories as incomplete, which agents of
+   * 1.0.0 understand too.
    */
   private static boolean addUnclear(List<VersionRange> ranges, ObjectNode document) {
     return ranges.isEmpty()

@@ -1,7 +1,4 @@
-/**
- * Builds the notices that inform agents and their operators of newer releases, the end of support,
- * and advisories.
- */
+/** Builds the notices that inform agents of newer releases, the end of support, and advisories. */
 @NullMarked
 package dev.usagetelemetry.collector.notice;
 

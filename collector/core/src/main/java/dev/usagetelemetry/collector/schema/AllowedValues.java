@@ -18,9 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A tree of validation rules; each instance holds what any release of a product may send at one
- * JSON path. Identical rules of several releases are kept once, so validation does not get slower
- * with the number of releases.
+ * A tree of validation rules, in which each node holds what any release of a product may send at
+ * one JSON path. Identical rules are kept once, so more releases do not slow validation.
  */
 public final class AllowedValues {
   private static final SchemaRegistry REGISTRY =
@@ -35,7 +34,6 @@ public final class AllowedValues {
 
   private AllowedValues() {}
 
-  /** Builds the rules of all releases, and returns the root, which is for a whole message. */
   static AllowedValues by(List<ReleaseSchema> releases) {
     var top = new AllowedValues();
     var compiled = new HashMap<JsonNode, Schema>();
@@ -65,8 +63,8 @@ public final class AllowedValues {
   }
 
   /**
-   * Returns a field's schema as a standalone rule without annotations. If it has a {@code $ref}, as
-   * a schema that a person has written may, the document's definitions are copied into it.
+   * Returns a field's schema as a standalone rule without annotations. A handwritten schema may use
+   * {@code $ref}, so the rule then gets the document's definitions.
    */
   private static JsonNode alone(JsonNode schema, JsonNode document) {
     var rule = schema.deepCopy();
@@ -86,7 +84,6 @@ public final class AllowedValues {
     return hasKeys;
   }
 
-  /** Returns the keys that any release declares at this path. */
   public Set<String> keys() {
     return Collections.unmodifiableSet(below.keySet());
   }
@@ -96,7 +93,10 @@ public final class AllowedValues {
     return below.get(key);
   }
 
-  /** Returns whether any release has a field at this path that allows the value. */
+  /**
+   * Returns whether any release allows the value at this path. Objects with declared keys are not
+   * covered; check their entries with {@link #below}.
+   */
   public boolean accepts(JsonNode value) {
     if (value.isString() && words.contains(value.stringValue())) {
       return true;

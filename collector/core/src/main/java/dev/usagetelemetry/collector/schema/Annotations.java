@@ -42,7 +42,6 @@ record Annotations(Map<String, String> values) {
     return Optional.ofNullable(values.get(key));
   }
 
-  /** Returns the enum constant whose lower-case name is the value of the annotation {@code key}. */
   <T extends Enum<T>> Optional<T> value(String key, T[] constants) {
     return Stream.of(constants)
         .filter(each -> has(key, each.name().toLowerCase(Locale.ROOT)))

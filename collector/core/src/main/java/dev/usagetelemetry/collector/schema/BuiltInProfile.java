@@ -3,8 +3,7 @@ package dev.usagetelemetry.collector.schema;
 import java.util.List;
 
 /**
- * Facts about a product that the agent recognizes, extracted from its profile (description) at
- * build time, even if it has no schema.
+ * Facts about a product that the agent recognizes, taken from the agent at build time.
  *
  * @param packages the product's package URLs (purls)
  * @param parts the ids of the products that it may contain

@@ -29,7 +29,7 @@ public record DeletedFields(List<String> names) {
     return names.stream().anyMatch(name -> name.startsWith(section + "."));
   }
 
-  /** Removes the deleted fields from a message, and returns whether the message changed. */
+  /** Removes the deleted fields, and returns whether the message changed. */
   public boolean removeFromMessage(ObjectNode message) {
     var hasChanged = false;
     for (var name : names) {
@@ -49,9 +49,8 @@ public record DeletedFields(List<String> names) {
   }
 
   /**
-   * Returns a schema's text without the deleted fields, also in its earlier releases, because a
-   * schema reveals a field's possible values. Returns the text unchanged if it has none of those
-   * fields.
+   * Returns a schema's text without the deleted fields in any release, because a schema reveals a
+   * field's possible values.
    */
   public String removeFromSchema(String text) {
     if (names.isEmpty()) {

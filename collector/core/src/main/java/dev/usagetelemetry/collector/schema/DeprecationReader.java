@@ -13,7 +13,6 @@ final class DeprecationReader {
 
   private DeprecationReader() {}
 
-  /** Returns the deprecations of one release's schema, in the order of its fields. */
   static List<Deprecation> read(JsonNode document, List<SchemaField> fields) {
     var found = new ArrayList<Deprecation>();
     var tallies = SchemaField.tallies(fields);

@@ -16,7 +16,7 @@ final class DeprecationUnion {
   private DeprecationUnion() {}
 
   /**
-   * Returns the deprecations of all releases, starting with the newest release.
+   * Returns the product's deprecated features, starting with those of the newest release.
    *
    * @param releases the releases, oldest first
    */

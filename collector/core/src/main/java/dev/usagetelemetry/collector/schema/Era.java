@@ -38,8 +38,8 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
   private static final Pattern VERSION = Pattern.compile(NUMBERS);
 
   /**
-   * Returns the zero-padded numbers of a release's version, or an empty list if its schema names no
-   * version.
+   * Returns the six numbers of a release's version, such as 2, 4, 0, 0, 0, 0 for "2.4", or an empty
+   * list if its schema names no numeric version.
    */
   static List<Long> numbers(ReleaseSchema release) {
     var version = VERSION.matcher(release.version().orElse(""));
@@ -53,12 +53,12 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
   }
 
   /**
-   * Divides a product's versions into ranges that are read with the same schemas, in ascending
-   * order. A release's schema also applies to its later patch versions. Any other version may match
-   * the release before it or the release after it.
+   * Divides a product's versions into ascending ranges that are read with the same schemas. A
+   * release's schema also applies to its later patch versions; for other versions, the schema is
+   * uncertain.
    *
    * @param undated the indexes of releases without a version that may be newer than those with a
-   *     version
+   * version
    * @param isComplete whether the product has had no releases other than these
    */
   static List<Era> of(List<ReleaseSchema> releases, Set<Integer> undated, boolean isComplete) {

@@ -31,11 +31,7 @@ final class FieldUnion {
 
   private final List<Map<String, SchemaField>> byRelease = new ArrayList<>();
 
-  /**
-   * Builds the union.
-   *
-   * @param releases the releases, oldest first
-   */
+  /** Builds the union of {@code releases}, which are ordered oldest first. */
   FieldUnion(List<ReleaseSchema> releases) {
     taken.addAll(List.of("day", "node"));
     for (var at = releases.size() - 1; at >= 0; at--) {
@@ -50,7 +46,6 @@ final class FieldUnion {
     Collections.reverse(byRelease);
   }
 
-  /** Returns the fields of all releases, starting with the fields of the newest release. */
   List<SchemaField> fields() {
     return List.copyOf(fields.values());
   }
@@ -90,8 +85,8 @@ final class FieldUnion {
   }
 
   /**
-   * Reserves a column name, and returns the suffix that makes it unique: empty if the name was
-   * free, and otherwise {@code _type} with a number if necessary.
+   * Reserves a unique column name, and returns the suffix that this took: empty if the name was
+   * free, and otherwise an underscore, {@code type} and, if necessary, a number.
    */
   private String suffix(String name, String type) {
     var suffix = "";

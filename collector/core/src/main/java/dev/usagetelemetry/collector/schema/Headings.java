@@ -24,7 +24,7 @@ public final class Headings {
 
   private static final Pattern EARLIER_TYPE = Pattern.compile("(.+?)_(.+)");
 
-  /** Matches a capitalized word in the middle of a sentence, which is therefore a proper name. */
+  /** Matches a capitalized word in the middle of a sentence, which is taken for a proper name. */
   private static final Pattern NAME = Pattern.compile("(?<=[a-z,] )[A-Z][a-z0-9]+\\b");
 
   /**
@@ -67,7 +67,7 @@ public final class Headings {
     COMMON.forEach(word -> spellings.put(lower(word), word));
   }
 
-  /** Returns the heading of a field, prefixed with the heading of its section. */
+  /** Returns a field's heading on the page, such as "Environment: core count". */
   public String of(SchemaField field) {
     var path = field.path();
     if (path.equals(List.of("gossip"))) {
@@ -77,11 +77,10 @@ public final class Headings {
       return capitalized(words(path.get(0), field.about()));
     }
     var key = String.join(".", path.subList(1, path.size()));
-    // A name in a field of counts or versions by name keeps the vendor's own spelling.
+    // A key in a map of counts or versions keeps the vendor's own spelling.
     return ofSection(path.get(0)) + ": " + (field.isListed() ? key : words(key, field.about()));
   }
 
-  /** Returns the heading of a deprecated field, or of a deprecated value in it. */
   public String of(Deprecation deprecation) {
     var field = deprecation.fields().get(0);
     if (field.isToken() && !deprecation.isToken()) {
@@ -90,7 +89,6 @@ public final class Headings {
     return (of(field) + " " + deprecation.word()).strip();
   }
 
-  /** Returns the heading for a top-level key of a message. */
   public String ofSection(String key) {
     return capitalized(words(key, ""));
   }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The schemas of all known releases of a product. It answers which releases can report which fields
+ * The schemas of a product's known releases, and the fields that each can report
  * (contributing/decisions/0034).
  */
 public final class History {
@@ -43,7 +43,7 @@ public final class History {
             .collect(Collectors.toSet());
   }
 
-  /** Returns the releases, oldest first. */
+  /** Returns the releases by ascending version, after those that name no version. */
   public List<ReleaseSchema> releases() {
     return releases;
   }
@@ -68,26 +68,23 @@ public final class History {
     return DeprecationUnion.of(releases, union);
   }
 
-  /**
-   * Returns a digest of all schemas, which changes whenever stored messages might be interpreted
-   * differently.
-   */
+  /** Returns a digest of all schemas, by which cached results are recognized as outdated. */
   public String fingerprint() {
     var documents = releases.stream().map(ReleaseSchema::document).toList();
     return UUID.nameUUIDFromBytes(documents.toString().getBytes(UTF_8)).toString();
   }
 
   /**
-   * Returns whether the field's name has had different types or units in different releases. For an
-   * entry in counts or versions by name, the enclosing field's name counts.
+   * Returns whether releases have used the field's name with different types or units. For an entry
+   * in a map of counts or versions, it answers for the map.
    */
   public boolean isRetyped(SchemaField field) {
     return retyped.contains(field.sentKey());
   }
 
   /**
-   * Returns this field and the fields of other releases that are stored in the same column, because
-   * they have the same name and kind but another unit or meaning, such as seconds and days.
+   * Returns the fields of all releases that share this field's JSON path and kind, and so its
+   * stored column. They include this field, and differ in a detail such as the unit.
    */
   public List<SchemaField> lookalikes(SchemaField field) {
     return bySentPath.getOrDefault(field.sentAs(), List.of()).stream()
@@ -96,9 +93,9 @@ public final class History {
   }
 
   /**
-   * Returns whether a value from an era (version range) certainly belongs to this field rather than
-   * to a field of another release with the same name ({@link #lookalikes}). With such a clash, the
-   * last era is never certain, because the schemas may name other versions than the servers report.
+   * Returns whether a value from an era (version range) certainly belongs to this field, and not to
+   * a namesake with another unit or meaning. With such a namesake, the last era gives false,
+   * because the schemas may name other versions than the servers report.
    */
   public boolean owns(Era era, SchemaField field) {
     var alike = lookalikes(field);
@@ -134,15 +131,14 @@ public final class History {
         .allMatch(own -> own != null && own.words().size() == field.words().size());
   }
 
-  /** Returns whether the newest release no longer has this field. */
   public boolean isRetired(SchemaField field) {
     return !has(releases.size() - 1, field, "");
   }
 
   /**
-   * Returns whether a message may omit this entry of its counts or versions by name although the
-   * server has it. An operator who opted in to an earlier release's list of names does not send
-   * names that were added later, and the message does not show that.
+   * Returns whether a message may silently omit this entry from its map of counts or versions
+   * although the server has it. An operator who opted in to an earlier release's list of names does
+   * not send names that were added later.
    */
   public boolean mayBeWithheld(SchemaField token) {
     if (!token.isListed() || newest().isOptOut()) {

@@ -16,9 +16,8 @@ public record Library(String id, String name, SchemaField field, List<String> pa
   private static final String SEPARATOR = ":";
 
   /**
-   * Creates a library whose name is derived from the field's path: {@code libraries.Log4j} becomes
-   * "Log4j", and both {@code configuration.springVersion} and {@code spring.version} become
-   * "Spring".
+   * Creates a library named after its field: {@code libraries.Log4j} gives "Log4j", and {@code
+   * configuration.springVersion} or {@code spring.version} gives "Spring".
    */
   static Library of(String product, SchemaField field, List<String> packages) {
     var path = String.join(".", field.sentAs()).replaceFirst("(?<=.)(\\.v|V)ersion$", "");
@@ -28,8 +27,8 @@ public record Library(String id, String name, SchemaField field, List<String> pa
   }
 
   /**
-   * Returns a library's id without the product prefix, as version lists and the figures use it. An
-   * id without a prefix is returned unchanged.
+   * Returns an id without its product prefix, if any: {@code spring-boot:log4j} becomes {@code
+   * log4j}, as in version lists and the figures.
    */
   public static String shortId(String id) {
     return id.substring(id.indexOf(SEPARATOR) + 1);

@@ -13,10 +13,7 @@ public record NamedSchema(String id, Path file) {
 
   private static final String ID = "[a-z0-9][a-z0-9-]{0,39}";
 
-  /**
-   * The guide's default file name, {@code schema.json}, which must not be mistaken for a product
-   * id.
-   */
+  /** The base name of {@code schema.json}, the guide's file name, which is not a product id. */
   private static final String UNNAMED = "schema";
 
   public static boolean isId(String text) {
@@ -24,9 +21,8 @@ public record NamedSchema(String id, Path file) {
   }
 
   /**
-   * Derives the product id from the name of a schema file.
-   *
-   * @throws IllegalArgumentException if the file's name is not a product id
+   * Derives the product id from a file name such as {@code my-server.json}, and fails if it has
+   * none.
    */
   public static NamedSchema of(Path given) {
     var id =

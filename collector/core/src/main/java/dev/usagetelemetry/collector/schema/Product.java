@@ -9,13 +9,11 @@ import tools.jackson.databind.JsonNode;
  * A product whose messages the collector accepts, with the schemas of all its releases.
  *
  * @param id the last segment of the URL that its messages are sent to
- * @param name the display name
  * @param document the JSON Schema of the newest release
- * @param allowed the rules for what any release may send
  * @param fields the fields of all releases, starting with the newest release's in schema order
  * @param deprecations the deprecated features, including those that only earlier releases have
- * @param hasDeletedVersions whether the field with its components' versions or a library's version
- *     was deleted
+ * @param hasDeletedVersions whether the command {@code delete} has removed the field {@code
+ * components} or a library's version field
  */
 public record Product(
     String id,
@@ -61,8 +59,7 @@ public record Product(
 
   /**
    * Returns the id of the agent's profile (its description of a server) that the schema was made
-   * from. It differs from the product's id if a vendor has renamed it, and is empty for schemas up
-   * to 1.0.0-rc.2.
+   * from, or empty for schemas up to 1.0.0-rc.2. A vendor may have given the product another id.
    */
   public Optional<String> profile() {
     return history.newest().profile();
@@ -95,8 +92,8 @@ public record Product(
   }
 
   /**
-   * Returns how many leader nodes an installation has, or empty if its nodes are peers or the
-   * schema does not say.
+   * Returns whether an installation has one leader node or several, or empty if the schema does not
+   * say, as when the nodes are peers.
    */
   public Optional<Leaders> leaders() {
     return Annotations.of(document.at("/properties/cluster/properties/nodeState"))

@@ -40,11 +40,7 @@ final class ProductReader {
         || libraries.stream().map(Library::key).anyMatch(deleted::cover);
   }
 
-  /**
-   * Adds the releases in a schema file.
-   *
-   * @throws IllegalArgumentException with the file's name, if the file is not a schema
-   */
+  /** Adds the releases in a schema file, and fails with the file's name if it is not a schema. */
   void add(Path file) throws IOException {
     hasFiles = true;
     try {
@@ -56,8 +52,8 @@ final class ProductReader {
   }
 
   /**
-   * Adds a schema copy from the data folder. A damaged copy is only logged, because it must not
-   * keep the collector from starting.
+   * Adds a schema copy from the data folder. A damaged copy is only logged, so that the collector
+   * still starts.
    */
   void addKept(Path file) {
     try {

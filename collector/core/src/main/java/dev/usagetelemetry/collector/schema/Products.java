@@ -39,10 +39,6 @@ public final class Products {
     this.deleted = deleted;
   }
 
-  /**
-   * Returns the built-in products plus the products of these schema files, each named {@code
-   * ID.json}.
-   */
   public static Products with(BuiltIns builtIns, List<Path> files) throws IOException {
     return withNamed(builtIns, files.stream().map(NamedSchema::of).toList());
   }
@@ -50,8 +46,6 @@ public final class Products {
   /**
    * Returns the built-in products plus the products of these schemas. Several schemas for one
    * product are combined, and replace a built-in schema with the same id.
-   *
-   * @throws IllegalArgumentException with the file's name, if a file is not a schema
    */
   public static Products withNamed(BuiltIns builtIns, List<NamedSchema> schemas)
       throws IOException {
@@ -59,11 +53,10 @@ public final class Products {
   }
 
   /**
-   * Returns the built-in products plus the products of these schemas, including the earlier
-   * releases whose schemas the data folder has kept.
+   * Returns the built-in products plus the products of these schemas.
    *
-   * @param kept the schema copies from the data folder, oldest first. They add releases to a
-   *     product, but never a new product
+   * @param kept the data folder's copies of schemas, oldest first. They add releases, but never a
+   * product
    * @param deleted the deleted fields, by product id
    */
   public static Products withNamed(
@@ -100,10 +93,8 @@ public final class Products {
   }
 
   /**
-   * Finds a product by the id or display name that a user typed, such as {@code kafka} or {@code
-   * Apache Kafka}.
-   *
-   * @throws IllegalArgumentException if no product matches
+   * Finds a product by a typed id or display name, such as {@code Apache Kafka}, and fails if none
+   * matches.
    */
   public Product named(String typed) {
     var wanted = letters(typed);
@@ -121,10 +112,6 @@ public final class Products {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]|^apache\\b", "");
   }
 
-  /**
-   * Restricts the products to those with the given ids or display names, matched as in {@link
-   * #named}.
-   */
   public Products only(List<String> typed) {
     var chosen = new TreeMap<String, Product>();
     typed.stream().map(this::named).forEach(product -> chosen.put(product.id(), product));
@@ -172,9 +159,8 @@ public final class Products {
   }
 
   /**
-   * Returns the libraries that a component would report as a standalone server, but does not report
-   * inside {@code product}, such as the Log4j of a Spring Boot war in Tomcat. Libraries that the
-   * outer product reports under the same name are excluded.
+   * Returns the libraries that a component reports as a standalone server, but whose versions are
+   * missing inside {@code product}, such as the Log4j of a Spring Boot war in Tomcat.
    */
   public List<Library> unreportedLibraries(String component, String product) {
     var reported = component.equals(product) ? List.<Library>of() : librariesOf(product);

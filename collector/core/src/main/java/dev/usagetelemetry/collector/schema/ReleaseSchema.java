@@ -39,8 +39,8 @@ public record ReleaseSchema(
   }
 
   /**
-   * Returns whether the schema states that this release sends by default, without asking for an
-   * opt-in. Schemas up to 1.1.0 never state that.
+   * Returns whether the schema states that this release sends without an opt-in. Schemas up to
+   * 1.1.0 never state that.
    */
   boolean isOptOut() {
     return Annotations.of(document).has("consent", "opt-out");

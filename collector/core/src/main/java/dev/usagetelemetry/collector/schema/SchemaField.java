@@ -48,7 +48,9 @@ public record SchemaField(
   /** The JSON key for the time span that a message's usage counters and peaks cover. */
   public static final String COUNTED_FOR = "countedFor";
 
-  /** The version that is stored for a library or the like that the node does not have. */
+  /**
+   * The value in a map of versions for an entry, such as a library, that the node does not have.
+   */
   public static final String NONE = "none";
 
   /** What a numeric field measures, which decides how its values may be combined. */
@@ -93,22 +95,17 @@ public record SchemaField(
     }
   }
 
-  /** Returns whether this field is the pseudonymous id of the node that sent the message. */
   public boolean isNode() {
     return kind == Kind.ID && path.equals(List.of("cluster", "nodeId"));
   }
 
-  /**
-   * Returns whether this field is one entry of a tally, which is a map from fixed words (tokens) to
-   * counts.
-   */
+  /** Returns whether this field is one entry of a map from fixed words (tokens) to counts. */
   public boolean isToken() {
     return isListed && kind == Kind.SIZE;
   }
 
   /**
-   * Groups the entries of tallies (counts by name) by their top-level key, keeping their order.
-   * Other fields are left out.
+   * Groups the entries of maps of counts by their map's key, in order. Other fields are left out.
    */
   public static Map<String, List<SchemaField>> tallies(List<SchemaField> fields) {
     return fields.stream()
@@ -116,7 +113,7 @@ public record SchemaField(
         .collect(groupingBy(token -> token.path().get(0), LinkedHashMap::new, toList()));
   }
 
-  /** Returns whether this is a number whose name ends with a word that implies bytes. */
+  /** Returns whether this is a number whose name ends with "Bytes", "DiskSpace" or "DataSize". */
   public boolean isNamedAsBytes() {
     return kind == Kind.SIZE && isNamedAsBytes(column());
   }
@@ -125,14 +122,13 @@ public record SchemaField(
     return Stream.of("Bytes", "DiskSpace", "DataSize").anyMatch(column::endsWith);
   }
 
-  /** Returns the field's column name, such as {@code environment.coreCount}. */
   public String column() {
     return String.join(".", path);
   }
 
   /**
-   * Returns the name under which a message lists this field if the collector dropped its value: its
-   * dotted JSON path, or for an entry in counts or versions by name, the enclosing field's name.
+   * Returns the field's dotted JSON path, or for an entry in a map of counts or versions, the map's
+   * key. A message lists this name if the field's value was dropped.
    */
   public String sentKey() {
     return isListed ? sentAs.get(0) : String.join(".", sentAs);
@@ -149,25 +145,24 @@ public record SchemaField(
   }
 
   /**
-   * Returns the hashes of the names of this field and its section. A message lists one if that
-   * field was dropped because no schema had it yet.
+   * Returns the hashes of the names of this field and its section, which a message lists if the
+   * field or the section was dropped because no schema had it yet.
    */
   public List<String> digests() {
     return Stream.of(sentKey(), sentAs.get(0)).distinct().map(SchemaField::digest).toList();
   }
 
   /**
-   * Returns the entry in {@link #UNKNOWN} for a field that no schema has: a 16-bit hash of its
-   * name. The name itself is the sender's text and must not be stored. The hash does not reveal the
-   * name, but lets a later schema recognize its own fields.
+   * Returns a 16-bit hash of the name of a field that no schema has. The name is the sender's text
+   * and must not be stored, but the hash lets a later schema recognize its own fields.
    */
   public static String digest(String name) {
     return "#" + HexFormat.of().toHexDigits((short) name.hashCode());
   }
 
   /**
-   * Returns whether a JSON path is an entry in counts or versions by name. Such a path has two
-   * keys, and the second begins with an uppercase letter, unlike an ordinary field.
+   * Returns whether a JSON path is an entry in a map of counts or versions, such as {@code
+   * libraries.Log4j}: it has two keys, and the second begins with an uppercase letter.
    */
   public static boolean isListed(List<String> path) {
     return path.size() == 2 && path.get(1).matches("[A-Z].*");

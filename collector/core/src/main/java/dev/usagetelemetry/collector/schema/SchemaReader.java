@@ -20,9 +20,7 @@ final class SchemaReader {
   private SchemaReader() {}
 
   /**
-   * Reads the schema of one release.
-   *
-   * @throws IllegalArgumentException with the reason, if the document is not a schema of messages
+   * Reads the schema of one release, and fails with the reason if it is not a schema of messages.
    */
   static ReleaseSchema read(JsonNode document) {
     if (!document.path("properties").isObject()) {

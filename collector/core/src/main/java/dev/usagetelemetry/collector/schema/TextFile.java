@@ -24,12 +24,11 @@ public final class TextFile {
 
   private TextFile() {}
 
-  /** Returns the file's text without a byte order mark. */
   public static String read(Path file) throws IOException {
     return of(bytes(file));
   }
 
-  /** Decodes the bytes of a file, and returns the text without a byte order mark. */
+  /** Decodes a file's bytes, and drops a byte order mark. */
   public static String of(byte[] bytes) {
     var text = decode(bytes);
     return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);

@@ -8,9 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A synthetic fleet of clusters and single servers that upgrade in waves, join and leave, plus
- * short-lived installations that run for some hours. The same seed and days always give the same
- * fleet.
+ * A synthetic fleet of clusters and single servers that join, upgrade and leave. The same arguments
+ * always give the same fleet.
  */
 public final class Fleet {
 
@@ -23,11 +22,11 @@ public final class Fleet {
   }
 
   /**
-   * Generates a fleet for the days from {@code first} to {@code last}.
+   * Generates a fleet for the days from {@code first} to {@code last}, inclusive.
    *
-   * @param products the first product gets half of the nodes, the second half of the rest, and so
-   *     on
-   * @param nodes the number of nodes on the first day, not counting short-lived installations
+   * @param products each product gets half of the remaining nodes, and the last gets all that
+   * remain
+   * @param nodes the initial number of nodes, before any installation joins
    */
   public static Fleet of(
       List<Product> products, int nodes, long seed, LocalDate first, LocalDate last) {
@@ -41,7 +40,6 @@ public final class Fleet {
     return new Fleet(last, installations);
   }
 
-  /** Returns the reports that the fleet's nodes send on a day. */
   public Stream<Report> reports(LocalDate day) {
     return running(day).flatMap(node -> node.reports(day.toEpochDay()).stream());
   }

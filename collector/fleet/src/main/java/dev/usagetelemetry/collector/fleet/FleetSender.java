@@ -32,10 +32,9 @@ public final class FleetSender {
   private final Map<Integer, LongAdder> countsByStatus = new ConcurrentSkipListMap<>();
 
   /**
-   * Creates a sender for the collector at {@code to}.
+   * Creates a sender for the collector at {@code to}, which must be a loopback address.
    *
    * @param timeLimit the time from now after which nothing more is sent
-   * @throws IllegalArgumentException if the URL is on another machine
    */
   public FleetSender(URI to, Duration timeLimit) throws IOException {
     requireThisMachine(to);
@@ -45,8 +44,8 @@ public final class FleetSender {
   }
 
   /**
-   * Rejects a URL on another machine, because synthetic messages could not be distinguished from
-   * real messages there.
+   * Rejects a URL whose host is not a loopback address, because a remote collector could not
+   * distinguish synthetic messages from real messages.
    */
   public static void requireThisMachine(URI to) throws IOException {
     if (!isThisMachine(to)) {
@@ -55,15 +54,14 @@ public final class FleetSender {
     }
   }
 
-  /** Returns whether a URL's host resolves to a loopback address. */
   public static boolean isThisMachine(URI to) throws IOException {
     return to.getHost() != null && InetAddress.getByName(to.getHost()).isLoopbackAddress();
   }
 
   /**
-   * Sends all messages that the fleet reports on one day.
+   * Sends the fleet's messages of one day, until the time limit is reached.
    *
-   * @return the number of responses so far by HTTP status, with status 0 for no response
+   * @return the number of requests of all calls so far by HTTP status, with 0 for no response
    */
   public Map<Integer, LongAdder> send(Fleet fleet, LocalDate day) throws InterruptedException {
     var reports = fleet.reports(day).iterator();

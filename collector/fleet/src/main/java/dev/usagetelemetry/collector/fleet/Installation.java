@@ -7,10 +7,8 @@ import java.util.List;
 /**
  * A synthetic cluster or single server. All days are epoch days.
  *
- * @param seed the seed for all random choices about this installation
  * @param size the number of nodes
- * @param first the first day on which it exists
- * @param planned the last day, unless a bad release makes it leave earlier
+ * @param planned the last day, unless a faulty release makes it leave earlier
  * @param releases the product's releases, newest first
  */
 record Installation(
@@ -21,25 +19,21 @@ record Installation(
     long planned,
     List<SyntheticRelease> releases) {
 
-  /**
-   * The key for the random choice of an upgrade habit. Like the keys below, it only has to be
-   * distinct.
-   */
+  /** A key for {@link SeededRandom}, to draw the mean upgrade delay. It only has to be distinct. */
   private static final int HABIT = 1;
 
   private static final int LEAVES = 2;
   private static final int IDS = 3;
   private static final int RELEASES = 100;
 
-  /** The length of a rolling upgrade, in which a cluster's nodes are upgraded one after another. */
+  /** How long it takes to upgrade a cluster's nodes one after another. */
   private static final int ROLLING_DAYS = 3;
 
   private static final double LEAVE_AFTER_BAD_RELEASE = 0.3;
   private static final double WITHOUT_IDS = 0.02;
 
   /**
-   * The possible mean delays, in days, from a release until an installation upgrades to it. Each
-   * installation gets one at random.
+   * The possible mean delays, in days, from a release to an upgrade. Each installation draws one.
    */
   private static final List<Integer> MEAN_UPGRADE_DELAYS = List.of(5, 25, 25, 60, 60, 150, 700);
 
@@ -48,14 +42,17 @@ record Installation(
     return first == planned;
   }
 
-  /** Returns whether this installation sends ids. A small share of operators switch ids off. */
+  /**
+   * Returns whether this installation sends pseudonymous node ids, which a few operators switch
+   * off.
+   */
   boolean hasIds() {
     return SeededRandom.of(seed, IDS) >= WITHOUT_IDS;
   }
 
   /**
-   * Returns the installation's last day. It is earlier than planned if the installation gives up
-   * after upgrading to the simulated faulty release.
+   * Returns the installation's last epoch day, which may be earlier than planned if it has run the
+   * simulated faulty release.
    */
   long last() {
     var taken = taken(SyntheticRelease.BAD, 0);
@@ -65,11 +62,7 @@ record Installation(
         : planned;
   }
 
-  /**
-   * Returns the index in {@code releases} of the release that a node runs on a day.
-   *
-   * @param node the node's number within the installation
-   */
+  /** Returns the index in {@code releases} of the release that a node runs on an epoch day. */
   int release(long day, int node) {
     for (var release = 0; release < releases.size() - 1; release++) {
       if (taken(release, node) <= day) {
@@ -80,8 +73,8 @@ record Installation(
   }
 
   /**
-   * Returns the day on which a node upgrades to a release, or the installation's first day if the
-   * release already existed then.
+   * Returns the epoch day on which a node is due to upgrade to the release with this index. That is
+   * the installation's first day for the oldest release, and for any release that existed by then.
    */
   long taken(int release, int node) {
     var date = releases.get(release).date().toEpochDay();

@@ -6,13 +6,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Generates the synthetic installations of a product: those that exist from the start, those that
- * join later, and short-lived installations.
- */
+/** Generates the synthetic installations of a product: initial, joining and short-lived ones. */
 final class InstallationGenerator {
 
-  /** The distribution of installation sizes, in nodes. Most installations are a single server. */
+  /**
+   * The usual sizes of an installation, in nodes, for a product that has clusters. One is drawn at
+   * random.
+   */
   private static final List<Integer> SIZES = List.of(1, 1, 1, 1, 1, 1, 1, 1, 2, 3, 3, 3, 5, 7);
 
   private static final int MAX_SIZE = 40;
@@ -22,10 +22,10 @@ final class InstallationGenerator {
 
   private static final double MEAN_AGE_DAYS = 300;
 
-  /** The number of long-lived installations that join each day, per node of the first day. */
+  /** The average number of long-lived installations that join each day, per initial node. */
   private static final double JOIN_RATE = 0.001;
 
-  /** The number of short-lived installations on a working day, per node of the first day. */
+  /** The average number of short-lived installations on a working day, per initial node. */
   private static final double SHORT_LIVED_RATE = 0.015;
 
   private static final double SHORT_LIVED_WEEKEND_RATE = 0.003;
@@ -44,9 +44,9 @@ final class InstallationGenerator {
   }
 
   /**
-   * Generates a product's installations for the days from {@code first} to {@code last}.
+   * Generates a product's installations for the days from {@code first} to {@code last}, inclusive.
    *
-   * @param nodes the number of nodes on the first day
+   * @param nodes the initial number of nodes, before any installation joins
    */
   static List<Installation> of(
       Product product, int nodes, long seed, LocalDate first, LocalDate last) {
@@ -60,9 +60,7 @@ final class InstallationGenerator {
     return List.copyOf(population.installations);
   }
 
-  /**
-   * Adds the installations that exist on the first day, with exactly {@code nodes} nodes in total.
-   */
+  /** Adds the initial installations, with exactly {@code nodes} nodes in total. */
   private void settle(int nodes) {
     var missing = nodes;
     for (var number = 0; missing > 0; number++) {

@@ -29,19 +29,12 @@ public final class PastDays {
     this.store = store;
   }
 
-  /**
-   * Stores the fleet's messages of each day from {@code first} up to, but not including, {@code
-   * today}.
-   */
   public void store(Fleet fleet, LocalDate first, LocalDate today)
       throws SQLException, IOException, InterruptedException {
     store(fleet, first, today, day -> {});
   }
 
-  /**
-   * Stores the fleet's messages of each day from {@code first} up to, but not including, {@code
-   * today}, and calls {@code progress} after each day.
-   */
+  /** Stores the fleet's messages from {@code first} up to, but not including, {@code today}. */
   public void store(Fleet fleet, LocalDate first, LocalDate today, Consumer<LocalDate> progress)
       throws SQLException, IOException, InterruptedException {
     try {

@@ -16,8 +16,7 @@ public record Report(SyntheticNode node, long day, long started, long uptime) {
   }
 
   /**
-   * Returns the seconds that this report's usage counters cover: the uptime, but at most the day
-   * since the previous report.
+   * Returns the seconds that this report's usage counters cover: the uptime, but at most 24 hours.
    */
   long countedFor() {
     return Math.min(uptime, 24 * 60 * 60);

@@ -11,7 +11,7 @@ final class SeededRandom {
 
   private SeededRandom() {}
 
-  /** Returns 64 pseudo-random bits for a seed and a key, using the SplitMix64 mixing function. */
+  /** Returns 64 pseudo-random bits from the SplitMix64 mixing function. */
   static long bits(long seed, long about) {
     var mixed = seed + (about + 1) * GOLDEN;
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;

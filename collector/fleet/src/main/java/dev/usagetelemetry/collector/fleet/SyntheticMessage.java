@@ -9,16 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Generates the JSON message of a synthetic report, with realistic values for the fields of its
- * product's schema.
- */
+/** Generates the JSON message of a synthetic report from its product's schema. */
 final class SyntheticMessage {
 
   /**
-   * The top-level keys that an embedded component, such as a connection pool, adds to its server's
-   * message. Synthetic messages omit them, because the schema does not say which servers can have
-   * such a component.
+   * The keys that an embedded component, such as a connection pool, adds to a message. They are
+   * omitted, because the schema does not say which servers can have such a component.
    */
   private static final Set<String> OF_COMPONENTS =
       Set.of("agroalPools", "embeddedCaches", "hikariPools", "jgroupsChannels", "tomcatJdbcPools");
@@ -50,7 +46,7 @@ final class SyntheticMessage {
     Map<String, Object> message = new LinkedHashMap<>();
     for (var field : installation.product().history().newest().fields()) {
       if (field.isListed()) {
-        // Add the object of counts or versions by name even if it stays empty, as the agent does.
+        // Add the map that encloses this entry even if it stays empty, as the agent does.
         message.putIfAbsent(field.path().get(0), new LinkedHashMap<>());
       }
       var value = value(field);
@@ -104,7 +100,9 @@ final class SyntheticMessage {
         : new SyntheticSizes(report).of(name, field.unit());
   }
 
-  /** Returns counts by client version, using the product's own newest releases as the versions. */
+  /**
+   * Returns synthetic counts by version, with versions taken from the product's newest releases.
+   */
   private Map<String, Long> versions(SchemaField field) {
     var counts = new LinkedHashMap<String, Long>();
     for (var release : installation.releases().subList(0, VERSIONS_IN_A_TALLY)) {
@@ -162,15 +160,15 @@ final class SyntheticMessage {
     return switch (column) {
       case "environment.isContainer" -> container() < (installation.isShortLived() ? 0.9 : 0.6);
       case "environment.isKubernetes" -> container() < (installation.isShortLived() ? 0.1 : 0.35);
-      // Each flag is true for a fixed share of installations, from 10% to 80%, derived from its
+      // Any other flag is true for a share of installations, from 10% to 80%, that depends on its
       // name.
       default -> ofInstallation(column) < 0.1 + 0.7 * SeededRandom.of(column.hashCode(), 0);
     };
   }
 
   /**
-   * Returns the one random number that decides both isContainer and isKubernetes, so that a node in
-   * Kubernetes is also in a container.
+   * Returns one random number for both isContainer and isKubernetes, so that Kubernetes implies a
+   * container.
    */
   private double container() {
     return ofInstallation("container");

@@ -4,43 +4,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A synthetic node. Like the agent, it reports an hour after each start, and then every 24 hours.
- *
- * @param number the node's number within its installation
+ * A synthetic node, numbered within its installation. Like the agent, it reports an hour after each
+ * start, and then every 24 hours.
  */
 record SyntheticNode(Installation of, int number) {
 
   private static final int HOUR = 60 * 60;
   private static final int DAY = 24 * HOUR;
 
-  /**
-   * The key for the random choice of a restart interval. Like the keys below, it only has to be
-   * distinct.
-   */
+  /** A key for {@link SeededRandom}, to draw the restart interval. It only has to be distinct. */
   private static final int HABIT = 1;
 
   private static final int PHASE = 2;
   private static final int STARTS = 1_000_000;
   private static final int LOST = 2_000_000;
 
-  /**
-   * The possible intervals, in days, between restarts other than for upgrades. Each installation
-   * gets one at random.
-   */
+  /** The possible intervals, in days, between routine restarts. Each installation draws one. */
   private static final List<Integer> RESTART_INTERVALS =
       List.of(1, 7, 30, 30, 90, 90, 90, 400, 400, 400);
 
-  /** On one in this many days, a node's reports never arrive. */
+  /** A node's reports are lost on one day in this many, on average. */
   private static final int LOST_ONE_IN = 100;
 
-  /** Returns this node's random seed, which depends only on its installation and its number. */
   long seed() {
     return SeededRandom.bits(of.seed(), 10_000 + number);
   }
 
   /**
-   * Returns the node's reports on an epoch day: none, one, or two if the node restarts after its
-   * regular report.
+   * Returns the node's reports that arrive on an epoch day. There may be none, or two after a
+   * restart.
    */
   List<Report> reports(long day) {
     var reports = new ArrayList<Report>(1);

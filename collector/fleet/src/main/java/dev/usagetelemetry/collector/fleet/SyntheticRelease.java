@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A release in a synthetic fleet. The versions are real, but the dates are relative to the fleet's
- * last day, so that every fleet of some weeks sees an upgrade.
+ * A release in a synthetic fleet. Its dates are relative to the fleet's last day, so that every
+ * fleet of some weeks sees an upgrade.
  *
  * @param date the first day on which nodes can run this release
  * @param supportEnds the first day without support
@@ -22,7 +22,6 @@ public record SyntheticRelease(String version, LocalDate date, LocalDate support
 
   private static final int SUPPORTED_DAYS = 365;
 
-  /** The versions of some well-known products, newest first, by product id. */
   private static final Map<String, List<String>> VERSIONS =
       Map.of(
           "kafka",
@@ -44,10 +43,8 @@ public record SyntheticRelease(String version, LocalDate date, LocalDate support
           "3.1.0", "3.0.0");
 
   /**
-   * Returns a product's releases, newest first. The newest two are about two and five weeks old,
-   * and the gaps grow with age.
-   *
-   * @param last the fleet's last day
+   * Returns a product's releases, newest first. The newest is dated two weeks before {@code last},
+   * the fleet's last day, and the gaps grow with age.
    */
   static List<SyntheticRelease> of(String product, LocalDate last) {
     var releases = new ArrayList<SyntheticRelease>();
@@ -59,7 +56,6 @@ public record SyntheticRelease(String version, LocalDate date, LocalDate support
     return List.copyOf(releases);
   }
 
-  /** Returns this release as a line of a version list for the option {@code --versions}. */
   public String line(String product) {
     return "%s %s %s %s".formatted(product, version, date, supportEnds);
   }

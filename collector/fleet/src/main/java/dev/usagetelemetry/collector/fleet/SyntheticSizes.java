@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * Generates the numbers in a synthetic message. Each installation has a scale, so a large
- * installation has more of everything, and its numbers grow with its age.
+ * Generates the numbers in a synthetic message, other than usage counters. Most of them scale with
+ * a random factor for each installation, and grow with its age.
  */
 final class SyntheticSizes {
 
@@ -19,7 +19,6 @@ final class SyntheticSizes {
     this.report = report;
   }
 
-  /** Returns a realistic value for the numeric field with this column name. */
   long of(String column, Unit unit) {
     var scale = Math.exp(gaussian(installation().seed(), 0));
     var node = SeededRandom.bits(report.node().seed(), column.hashCode());
@@ -51,8 +50,8 @@ final class SyntheticSizes {
   }
 
   /**
-   * Returns the value of {@code configuration.clusterSize}. For a product like Kafka, which counts
-   * its brokers separately, that is the size of the quorum.
+   * Returns the cluster's size, or only its quorum's size if the product counts brokers separately,
+   * as Kafka does.
    */
   private long voters() {
     var size = installation().size();
@@ -61,8 +60,8 @@ final class SyntheticSizes {
   }
 
   /**
-   * Returns the installation's Java version. The distribution drifts toward newer versions, by
-   * about one installation in 27 each month at each boundary.
+   * Returns the installation's Java version: 17, 21 or 25. Each of the two upgrades reaches about
+   * one installation in 27 a month.
    */
   private long javaVersion() {
     var passed = report.day() - installation().releases().get(0).date().toEpochDay();

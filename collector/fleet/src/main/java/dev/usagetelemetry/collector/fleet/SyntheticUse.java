@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.fleet;
 import java.util.List;
 
 /**
- * Decides whether and how often a synthetic node uses a feature. Some features are popular, and
- * some are used only a few times a day, so that the first hour after a start often has no use.
+ * Decides whether and how often a synthetic node uses a feature. Some features are used so rarely
+ * that the first hour after a start often has no use.
  */
 record SyntheticUse(SyntheticNode node, String feature) {
 
