@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 enum RetryDelay {
   /**
    * An agent is told to wait at most 700 seconds, because it adds up to 25% and gives up 15 minutes
-   * after the first attempt. > AGE
+   * after the first attempt.
    */
   AGENT(700),
   /**
