@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls Kafka in the background to find out whether the topic is writable, for the health check. A
+ * Polls Kafka in the background, so that the health check knows whether the topic is available. A
  * producer would notice a failure only when it sends.
  */
 final class BrokerProbe implements AutoCloseable {
@@ -40,7 +40,8 @@ final class BrokerProbe implements AutoCloseable {
   }
 
   /**
-   * Returns whether the last poll found the topic writable. It is false until Kafka first responds.
+   * Returns whether Kafka answered the last poll, and either all partitions had a leader or the
+   * topic did not exist yet. It is false before the first answer.
    */
   boolean isUp() {
     return isUp;
@@ -70,8 +71,8 @@ final class BrokerProbe implements AutoCloseable {
               .anyMatch(partition -> partition.leader() == null || partition.leader().isEmpty());
       return isLeaderless ? Optional.of("a partition has no leader") : Optional.empty();
     } catch (ExecutionException failure) {
-      // A missing topic counts as healthy: Kafka may create it for the first message, and an intake
-      // that reports itself unhealthy would never get that message.
+      // A missing topic counts as healthy: Kafka may create it for the first message, which an
+      // unhealthy collector would never receive.
       return failure.getCause() instanceof UnknownTopicOrPartitionException
           ? Optional.empty()
           : Optional.of(TopicCheck.firstLine(failure));

@@ -12,8 +12,8 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to connect to a Kafka cluster: a topic, and the properties file that Kafka's own tools take
- * with {@code --command-config}, for TLS and SASL.
+ * How to connect to a Kafka topic, with the TLS and SASL properties that Kafka's own tools take
+ * from {@code --command-config}.
  */
 public final class ClientSettings {
 
@@ -59,7 +59,8 @@ public final class ClientSettings {
 
   /**
    * Sets Kafka's allowlist of OAuth token URLs to this URL, unless that system property is already
-   * set. The client refuses any other URL. That is safe, because only the operator can set the URL.
+   * set. Kafka's client refuses an unlisted URL, and this one is safe because only the operator can
+   * set it.
    */
   private static void allowTokenUrl(@Nullable String url) {
     if (url != null && System.getProperty(ALLOWED_URLS) == null) {
@@ -76,10 +77,9 @@ public final class ClientSettings {
   }
 
   /**
-   * Creates a Kafka client from the properties file and the given properties.
+   * Creates a Kafka client. The properties file overrides {@code defaults}, and {@code required}
+   * overrides both.
    *
-   * @param defaults properties that the file may override
-   * @param required properties that override the file
    * @throws IllegalArgumentException with Kafka's reason, if Kafka rejects a property
    */
   <T> T client(

@@ -5,15 +5,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that the system clock was set back, so that Kafka's clients can be replaced. They time
- * their polls, heartbeats and reconnections by that clock, and would stall until it has caught up.
+ * Detects that the system clock was set back, so that Kafka's clients can be replaced. Their timers
+ * use that clock, and would stall until it has caught up.
  */
 final class ClockWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
   /**
-   * The smallest backward step of the clock that is reported. Kafka's clients recover from a
+   * The clock must be set back by more than this to be reported. Kafka's clients recover from a
    * smaller step by themselves.
    */
   private static final long MIN_STEP_MILLIS = 5_000;
@@ -55,8 +55,8 @@ final class ClockWatch implements AutoCloseable {
   }
 
   /**
-   * Returns the system clock minus the monotonic clock, in milliseconds. A drop in this difference
-   * means that the system clock was set back.
+   * Returns the system clock minus the monotonic clock, in milliseconds. It drops when the system
+   * clock is set back.
    */
   private static long clockOffset() {
     return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Decides at which offsets a store starts to read the topic, and commits its progress to the
- * consumer group. A data folder's own offsets take precedence over the group's, unless the group is
- * behind them. The commit's metadata carries a note of the folder's deletions, so that they survive
- * the loss of its disk (contributing/decisions/0040).
+ * Decides at which Kafka offsets a store starts to read, and commits its progress to the consumer
+ * group. A data folder starts at its own offsets, unless the topic may have been restored to an
+ * earlier state. Its commits also list its deletions as metadata, so that they survive the loss of
+ * its disk (contributing/decisions/0040).
  */
 final class GroupOffsets {
 
@@ -62,7 +62,10 @@ final class GroupOffsets {
     this.timeout = timeout;
   }
 
-  /** Moves the consumer to the first message that the store lacks, in each assigned partition. */
+  /**
+   * Moves the consumer, in each assigned partition, to the first message that the store may lack
+   * and that Kafka still has.
+   */
   void seek(String topicId) throws NotStored, IOException {
     var partitions = consumer.assignment();
     committed = new HashMap<>(consumer.committed(partitions, timeout));
@@ -116,9 +119,9 @@ final class GroupOffsets {
   }
 
   /**
-   * Returns the consumer group's offsets that differ from where this reader left them. Unchanged
-   * offsets are excluded because a data folder is always slightly ahead of them, and must not
-   * rewind after each failed attempt.
+   * Returns the consumer group's offsets that this reader has not seen before, which may show that
+   * Kafka was restored. The others are left out because a data folder is normally slightly ahead of
+   * them, and must not rewind after each failed attempt.
    */
   private Map<TopicPartition, Long> unexpected() {
     var offsets = new HashMap<TopicPartition, Long>();
@@ -146,8 +149,8 @@ final class GroupOffsets {
   private Optional<TopicPosition> ownPosition(String topicId) throws NotStored, IOException {
     var own = store.position();
     if (own.isEmpty() && store.hasOwnPosition() && noteOfGroup().isPresent()) {
-      // The group's commit metadata shows that a folder with its own offsets made it. This folder
-      // has none, so it is an older backup, and must read the topic from the start.
+      // The group's last commit came from a folder that stored its own offsets. This folder has
+      // none, so it is an older backup, and must read the topic from the start.
       return Optional.of(TopicPosition.NONE);
     } else if (own.filter(position -> position.isOnlyOfOtherTopicsThan(topicId)).isPresent()) {
       logOnce(
@@ -172,8 +175,8 @@ final class GroupOffsets {
   }
 
   /**
-   * Commits the consumer's offsets, with the store's deletions as metadata, if either has changed.
-   * Call this only when all messages read so far are stored.
+   * Commits the consumer's offsets, with as many of the store's deletions as fit into the metadata,
+   * if either has changed. Call this only when all messages read so far are stored.
    */
   void commit() throws IOException {
     var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();

@@ -7,16 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the command {@code store} is storing messages from Kafka, how far it is behind,
- * and why it is waiting. The health check and the metrics read it from other threads.
+ * Tracks whether the command {@code store} is storing messages from Kafka, and how far it is
+ * behind. The health check and the metrics read it from other threads.
  */
 public final class Progress {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
 
   /**
-   * How long a store must wait before that is logged. Shorter waits are normal, as when another
-   * process reads a day's file.
+   * How long storing must be blocked before a warning is logged. Shorter waits are normal, as when
+   * another process reads a day's file.
    */
   private static final long LOG_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -29,16 +29,16 @@ public final class Progress {
   Progress() {}
 
   /**
-   * Returns whether the store is working. It is false until the store has reached the topic, and
-   * after a failure until it makes progress again.
+   * Returns whether the store is working: since its start or last failure, it has stored messages
+   * or has caught up with the topic.
    */
   public boolean isReady() {
     return isReady;
   }
 
   /**
-   * Returns the seconds since the last moment up to which all messages of the topic are known to be
-   * stored.
+   * Returns the store's lag in seconds: the age of the latest moment up to which all messages are
+   * known to be stored. Until the store first catches up, it counts from the start.
    */
   public double secondsBehind() {
     return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - completeAt);
@@ -68,8 +68,8 @@ public final class Progress {
   }
 
   /**
-   * Marks the store as not ready. Once the wait has lasted some seconds, logs the cause, but not
-   * the same cause twice in a row.
+   * Marks the store as not ready. Once it has been blocked for some seconds, logs the cause, but
+   * not the same cause twice in a row.
    */
   void waitFor(String cause) {
     isReady = false;

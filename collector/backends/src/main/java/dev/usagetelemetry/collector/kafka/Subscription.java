@@ -69,8 +69,8 @@ final class Subscription implements AutoCloseable {
   private final Progress progress;
 
   /**
-   * The id of the topic in which the consumer is correctly positioned, or null if it must seek
-   * first.
+   * The id of the topic in which the consumer has sought the store's offsets, or null if it must
+   * seek first.
    */
   private @Nullable String topicId;
 
@@ -85,8 +85,7 @@ final class Subscription implements AutoCloseable {
   private boolean isStoring;
 
   /**
-   * Subscribes to the topic. Data folders and OpenSearch have different default consumer groups,
-   * which the settings may override.
+   * Subscribes to the topic. By default, data folders and OpenSearch use different consumer groups.
    */
   Subscription(
       ClientSettings settings, TopicStore store, Progress progress, MeterRegistry metrics) {
@@ -136,7 +135,7 @@ final class Subscription implements AutoCloseable {
 
   /**
    * Polls once and stores the messages, or seeks if the consumer is not positioned. After a
-   * failure, call {@link #resetPosition}, because messages may have been read but not stored.
+   * failure, call {@link #resetPosition}, so that unstored messages are read again.
    */
   void read() throws NotStored, IOException, InterruptedException {
     var records = consumer.poll(topicId == null ? Duration.ofMillis(100) : POLL_TIMEOUT);
@@ -238,8 +237,8 @@ final class Subscription implements AutoCloseable {
   }
 
   /**
-   * Checks that the topic was not recreated, commits the offsets, and fetches the end offsets to
-   * measure the lag. A poll alone reveals neither that Kafka is down nor how much is left to read.
+   * Commits the offsets and measures the lag, or resets the position if the topic was recreated. A
+   * poll alone reveals neither that Kafka is down nor how much is left to read.
    */
   private void commitAndCheckLag() throws IOException, InterruptedException {
     if (!describe().topicId().toString().equals(topicId)) {
@@ -270,8 +269,8 @@ final class Subscription implements AutoCloseable {
   }
 
   /**
-   * Commits the offsets and closes the clients. The commit keeps the next store from reading
-   * messages again, even a store of an earlier release.
+   * Closes the clients, after committing the offsets if all polled messages are stored. The commit
+   * keeps the next store, even of an earlier release, from reading them again.
    */
   @Override
   public void close() throws IOException {

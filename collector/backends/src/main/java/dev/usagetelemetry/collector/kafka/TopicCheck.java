@@ -18,9 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the Kafka topic's configuration at startup, and warns if it does not guarantee that an
- * acknowledged message has two replicas, is retained for some days while the store is down, and is
- * kept without its time of day.
+ * Warns at startup if the Kafka topic's configuration could lose acknowledged messages, or would
+ * record the time of day at which they arrived.
  */
 public final class TopicCheck {
 
@@ -29,14 +28,14 @@ public final class TopicCheck {
   private static final int MIN_REPLICAS = 2;
 
   /**
-   * The shortest acceptable retention. A message's timestamp is the previous midnight, so Kafka may
-   * remove it up to a day early.
+   * The shortest retention that causes no warning. A message's timestamp is the previous midnight,
+   * so Kafka may remove it up to a day early.
    */
   private static final Duration MIN_RETENTION = Duration.ofDays(2);
 
   private TopicCheck() {}
 
-  /** Runs the check on a background thread, so that the start is not delayed if Kafka is down. */
+  /** Runs the check in the background, so that startup does not wait for Kafka. */
   public static void start(ClientSettings settings) {
     var thread = new Thread(() -> check(settings), "topic-check");
     thread.setDaemon(true);
@@ -77,8 +76,8 @@ public final class TopicCheck {
   }
 
   /**
-   * Returns a warning for each setting of the topic that risks losing messages or keeping their
-   * time of day.
+   * Returns a warning for each setting of the topic that risks losing or refusing messages, or
+   * keeping their time of day.
    */
   static List<String> faults(int replicas, Map<String, String> configuration) {
     var faults = new ArrayList<String>();

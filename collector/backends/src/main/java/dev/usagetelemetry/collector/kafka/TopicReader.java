@@ -16,9 +16,8 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Reads messages from a Kafka topic and stores each under the day on which it arrived. It waits and
- * retries while Kafka or the store is unavailable. A message that is read twice after a failure
- * counts once.
+ * Stores the messages of a Kafka topic under the days on which they arrived. It retries while Kafka
+ * or the store is unavailable; a message that is read twice counts once.
  */
 public final class TopicReader {
 
@@ -82,8 +81,8 @@ public final class TopicReader {
   }
 
   /**
-   * Polls and stores once. Returns the reason if that failed in a way that calls for a pause and a
-   * retry.
+   * Polls Kafka and stores the messages once. Returns the reason for a failure that calls for a
+   * pause and a retry, or empty on success.
    */
   private Optional<String> attempt() throws IOException, InterruptedException {
     try {
@@ -93,8 +92,8 @@ public final class TopicReader {
       return Optional.of(String.valueOf(later.getMessage()));
     } catch (IOException | AuthenticationException | AuthorizationException refused) {
       var line = TopicCheck.firstLine(refused);
-      // A refusal is fatal only before the first stored message. After that, the settings are known
-      // to be right, so the refusal may be temporary.
+      // An error such as denied access is fatal only before the first stored message. After that,
+      // the settings are known to be right, so the error may be temporary.
       if (!progress.hasStored()) {
         throw new IOException(line, refused);
       }

@@ -45,7 +45,10 @@ public final class TopicWriter implements Destination, AutoCloseable {
   private volatile KafkaProducer<String, String> producer;
   private volatile BrokerProbe probe;
 
-  /** The {@link System#nanoTime} of the last failed send, or null if the last send succeeded. */
+  /**
+   * The {@link System#nanoTime} of the last failed send, or null if none has failed since the last
+   * success.
+   */
   private volatile @Nullable Long failedAt;
 
   public TopicWriter(ClientSettings settings, Clock clock) {

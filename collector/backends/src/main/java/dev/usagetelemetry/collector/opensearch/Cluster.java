@@ -27,8 +27,8 @@ public final class Cluster {
   private static final int TOO_MANY_REQUESTS = 429;
 
   /**
-   * The text of OpenSearch's error for too many shards. It comes with status 400, but is worth a
-   * retry, because it ends when somebody deletes an index.
+   * OpenSearch's error text for too many shards. Despite its status 400, a retry succeeds once
+   * somebody deletes an index.
    */
   private static final String SHARD_LIMIT_ERROR = "maximum shards open";
 
@@ -44,11 +44,10 @@ public final class Cluster {
   private final HttpClient client;
 
   /**
-   * Creates the client, which connects only with its first request.
+   * Creates the client without connecting yet.
    *
    * @param url the URL of a node of the cluster, or of a load balancer
    * @param credentials {@code USER:PASSWORD}, or null if none are needed
-   * @param trusted the TLS context with the trusted certificate authorities
    */
   public Cluster(URI url, @Nullable String credentials, SSLContext trusted) {
     this.url = url;
@@ -63,8 +62,8 @@ public final class Cluster {
   /**
    * Posts JSON, and returns the parsed response.
    *
-   * @param list a JSON pointer to an array that the response must have, which shows that it is from
-   *     OpenSearch and not a proxy's own page
+   * @param list a JSON pointer to an array that the response must have, to rule out a proxy's own
+   * page
    * @throws Refusal if a retry would not help
    */
   JsonNode post(String path, String json, String list) throws IOException, InterruptedException {
@@ -107,8 +106,8 @@ public final class Cluster {
   }
 
   /**
-   * Throws if the status is an error: a {@link Refusal} if a retry would not help. The exception
-   * has only the error's type, because OpenSearch's reason quotes messages and names the user.
+   * Throws unless the HTTP status is 2xx: a {@link Refusal} if a retry would not help. The
+   * exception omits OpenSearch's own reason, which quotes messages and names the user.
    */
   static void requireSuccess(int status, JsonNode error) throws IOException {
     if (error.path("reason").asString("").contains(SHARD_LIMIT_ERROR)) {

@@ -15,7 +15,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/** Reads all messages from OpenSearch day by day, with each node's messages in order of arrival. */
+/**
+ * Reads all messages from OpenSearch day by day, with each node's messages in the order of their
+ * Kafka offsets.
+ */
 public final class DocumentReader {
 
   private static final int PAGE_SIZE = 5_000;

@@ -20,8 +20,7 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * Writes an OpenSearch document for each message. It never replaces a document, so a repeated
- * message counts once, and does not restore data that an administrator has removed from its
- * document.
+ * message counts once, and cannot restore data that an administrator has removed.
  */
 public final class DocumentWriter implements DayStore, TopicStore {
 
@@ -46,8 +45,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   static final String UNINDEXED = "unindexed";
 
   /**
-   * The length of a chunk of an unindexed message. In an index from an earlier template, each chunk
-   * is a keyword, which may have at most 32,766 bytes.
+   * The number of characters in each chunk of a message that is stored as plain text. In an index
+   * from an earlier template, each chunk is a keyword, which may have at most 32,766 bytes.
    */
   private static final int CHUNK_LENGTH = 8_000;
 
@@ -74,8 +73,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   }
 
   /**
-   * Writes the messages with one bulk request, and writes those that do not fit the index as plain
-   * text with a second request. OpenSearch responds only when its log is on disk.
+   * Writes the messages with one bulk request. Those that do not fit the index's mapping are then
+   * stored as plain text. OpenSearch responds only when its log is on disk.
    */
   @Override
   public void store(List<TopicRecord> records) throws NotStored, IOException, InterruptedException {
@@ -130,8 +129,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   }
 
   /**
-   * Returns the document id, a digest of the day, the node and the content. So the id of a document
-   * that an administrator has emptied reveals nothing.
+   * Returns the document id: a digest of the day, the node and the content. A repeated message gets
+   * the same id, and the id reveals nothing after an administrator has emptied the document.
    */
   private static UUID id(TopicRecord record) {
     var message = record.message();

@@ -14,13 +14,12 @@ import tools.jackson.databind.node.ArrayNode;
  * stored.
  */
 public enum SetupDocument {
-  /** The index template, which defines how fields are indexed. */
   TEMPLATE("template"),
   /**
-   * The role with the minimum permissions that the command {@code store} needs to write documents.
+   * The role with the least permissions that the command {@code store} needs to write documents.
    */
   STORE_ROLE("store-role"),
-  /** The role with the permissions that the command {@code publish} needs to read documents. */
+  /** The role that lets the command {@code publish} read documents. */
   PUBLISH_ROLE("publish-role");
 
   private final String name;
@@ -66,7 +65,6 @@ public enum SetupDocument {
             });
   }
 
-  /** Returns the name that is used on the command line. */
   @Override
   public String toString() {
     return name;

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * SQL expressions for what a message says about its cluster. Each is NULL if the product or the
- * message lacks the field.
+ * SQL expressions for what a message says about its cluster. Each is NULL if the message lacks the
+ * field.
  *
  * @param ids the pseudonyms that identify the whole cluster
  * @param leader the pseudonym of the cluster's leader
@@ -32,9 +32,8 @@ record ClusterFields(
     String isCoarse) {
 
   /**
-   * Finds a product's cluster fields among the stored columns.
-   *
-   * @param columns the columns of the stored messages; older days may lack a field of the schema
+   * Finds a product's cluster fields among the columns of its stored messages, which may lack a
+   * field of the schema.
    */
   static ClusterFields of(Product product, Set<String> columns) {
     var stored =
@@ -54,7 +53,7 @@ record ClusterFields(
         : fields.withoutGossip();
   }
 
-  /** Returns a copy whose expressions treat every message as if it listed no cluster members. */
+  /** Returns a copy that treats every message as if it listed no cluster members. */
   ClusterFields withoutGossip() {
     return new ClusterFields(ids, leader, "NULL::UUID[]", "NULL::BIGINT", size, state, isCoarse);
   }

@@ -12,20 +12,19 @@ import java.util.stream.LongStream;
 
 /**
  * Finds the pseudonyms that belong to one installation. An agent derives all pseudonyms of a
- * message from its cluster's key, so two messages that share any pseudonym come from the same
- * cluster. An installation is therefore a connected component of the graph whose edges join the
- * pseudonyms of each message. It keeps its identity while it grows, replaces members, or lists only
- * some of them.
+ * message from its cluster's key, so messages that share a pseudonym come from the same cluster. An
+ * installation is thus a connected component of the graph that joins the pseudonyms of each
+ * message, even while its members change.
  *
- * <p>The components come from a union-find with path halving over the sorted keys. The smallest key
- * of a component is its root, so the result does not depend on the order of the messages.
+ * <p>The components come from a union-find whose root is the smallest key, so the order of the
+ * messages does not matter.
  */
 public final class Links {
 
   /**
-   * Lists the edges of the graph: each pseudonym of a message is joined with the message's smallest
-   * pseudonym. The nodes of a cluster repeat the same set of pseudonyms each day, so each set is
-   * read only once.
+   * Lists pairs of hashed pseudonyms that belong to one installation: each hash of a message is
+   * paired with its smallest hash. The nodes of a cluster repeat the same pseudonyms each day, so
+   * each set is processed only once.
    */
   private static final SqlTemplate EDGES =
       new SqlTemplate(
@@ -72,8 +71,9 @@ public final class Links {
   }
 
   /**
-   * Returns a table with a row for each pseudonym that occurs together with another pseudonym. The
-   * column {@code id} has its {@link #key}, and {@code root} has the key of its installation.
+   * Returns a table that maps pseudonyms to installations: {@code id} is the hash ({@link #key}) of
+   * a pseudonym, and {@code root} is the smallest such hash in its installation. A pseudonym that
+   * no other is linked to has no row.
    */
   public static Relation of(Relation messages, NodeIdentity identity) throws SQLException {
     var ids = identity.otherIds();

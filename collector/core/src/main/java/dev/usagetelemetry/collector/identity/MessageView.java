@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates a view of stored messages that has all columns which the queries about nodes and
- * installations rely on.
+ * Creates a view of stored messages with all columns that the queries about nodes and installations
+ * need.
  */
 public final class MessageView {
 
   /**
-   * The columns that are added if they are missing, with their SQL types. A third party's schema
+   * The columns that every view of messages must have, with their SQL types. A third party's schema
    * may lack a field, and most days lack the collector's own columns.
    */
   private static final Map<String, String> NEEDED =
@@ -39,8 +39,8 @@ public final class MessageView {
   private MessageView() {}
 
   /**
-   * Returns a view of the given Parquet files. A required column that the files lack is filled with
-   * NULL.
+   * Returns a view of the given Parquet files. A required column that is missing or has the wrong
+   * type is filled with NULL.
    */
   public static Relation of(Connection connection, Product product, List<Path> files)
       throws SQLException {

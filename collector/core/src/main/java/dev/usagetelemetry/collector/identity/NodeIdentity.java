@@ -10,9 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds SQL expressions for what a single message reveals about its installation
- * (contributing/decisions/0022). Only the package {@code population} uses this class, and all
- * figures read that package's views.
+ * Builds SQL expressions for what a single message reveals about the installation (cluster or
+ * standalone server) that sent it (contributing/decisions/0022).
  */
 public final class NodeIdentity {
 
@@ -33,8 +32,8 @@ public final class NodeIdentity {
   private final boolean hasLastingIds;
 
   /**
-   * How many leaders a cluster has if only leaders count for it; null if all its nodes count
-   * equally.
+   * Whether a cluster has one leader or several, if installations are counted by their leaders;
+   * null if each node counts as an equal share of its cluster.
    */
   private final @Nullable Leaders leaders;
 
@@ -59,15 +58,15 @@ public final class NodeIdentity {
   }
 
   /**
-   * Guesses whether only the leader counts for a cluster of this product, for a schema that does
-   * not say so. That is assumed if most followers do not know the size of their cluster.
+   * Returns whether the product's installations should be counted by their leaders alone. That is
+   * assumed if more than half of the sampled messages from followers have no cluster size.
    */
   private static boolean hasWorkers(Product product, ClusterFields fields, Relation messages)
       throws SQLException {
     if (product.field("cluster", "nodeState").isEmpty()) {
       return false;
     }
-    // A sample is enough, and reading all messages of a large fleet would be slow.
+    // Use a sample, because reading all messages of a large fleet would be slow.
     var sql =
         "SELECT avg(unaware::INTEGER) FROM (SELECT %s AS unaware FROM %s WHERE %s LIMIT 10000)"
             .formatted(fields.hasNoSize(), messages, fields.follows());
@@ -82,23 +81,27 @@ public final class NodeIdentity {
     return new NodeIdentity(fields.withoutGossip(), hasLastingIds, leaders);
   }
 
-  /** Returns whether any schema of the product has node ids that survive a restart. */
+  /**
+   * Returns whether the product sends node ids, and its schema does not say that they change at
+   * each restart.
+   */
   public boolean hasLastingIds() {
     return hasLastingIds;
   }
 
   /**
-   * Returns whether each node of a cluster knows the cluster's size, and so counts as an equal
-   * share of it.
+   * Returns true if each node counts as an equal share of its cluster, and false if installations
+   * are counted by their leaders.
    */
   public boolean hasPeers() {
     return leaders == null;
   }
 
   /**
-   * Returns an SQL condition that is true if ids that survive a restart identify the message's
-   * installation. It is false for a node that might belong to an installation that is already
-   * counted, such as one of several leaders. It does not read the slow column {@code gossip}.
+   * Returns an SQL condition that is true if the message's installation can be followed over time
+   * by its ids. That needs a node id that survives a restart. Where installations are counted by
+   * their leaders, a node that may belong to an already counted cluster, such as one of several
+   * leaders, also needs a cluster id. The slow column {@code gossip} is not read.
    */
   public String isLinked() {
     if (!hasLastingIds) {
@@ -114,9 +117,10 @@ public final class NodeIdentity {
   }
 
   /**
-   * Returns an SQL condition that is true if this node proves that a cluster exists. Among equal
-   * peers, every node but a client does. Where only leaders count, a follower does only if it has
-   * its cluster's id, because it may otherwise belong to a cluster that is already counted.
+   * Returns an SQL condition that is true if this node is enough to count its cluster as an
+   * installation. Where nodes count as equal shares, every node but a client is. Where leaders are
+   * counted, a follower is enough only with a cluster id, because it may otherwise belong to an
+   * already counted cluster.
    */
   public String standsForCluster() {
     return leaders == null
@@ -137,16 +141,17 @@ public final class NodeIdentity {
   }
 
   /**
-   * Returns SQL for the bounds of the fraction of an installation that a node counts as if no id
-   * links it to other nodes.
+   * Returns SQL for the lowest and highest fraction of an installation that a node counts as when
+   * no id links it to other nodes.
    */
   public Share share() {
     return leaders == null ? Share.ofPeers(fields) : Share.ofLeaders(fields, leaders);
   }
 
   /**
-   * Returns an SQL expression for the number of nodes in the installation, which is NULL if the
-   * node does not know it.
+   * Returns an SQL expression for the number of nodes in the installation, which is 1 if the
+   * message states none. It is NULL for a follower that states none, and for every follower where
+   * installations are counted by their leaders.
    */
   public String size() {
     var knowsSize =

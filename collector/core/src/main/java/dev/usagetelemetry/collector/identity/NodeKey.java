@@ -9,16 +9,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Computes the key of the node that sent a message. The store merges a day's messages that have the
- * same key and service label.
+ * Computes the key of the node that sent a message. A day's messages with the same key and service
+ * label are merged.
  *
- * <p>Equal content does not mean the same node, because identical servers in strict privacy mode
- * send identical messages. So a message without an id counts as a node of its own, unless something
- * shows that it is a retry.
+ * <p>Identical servers in strict privacy mode send identical messages. So a message without an id
+ * counts as a node of its own, unless something shows that it is a retry.
  */
 public final class NodeKey {
 
-  /** The placeholder id that a message has if its server does not know the real id. */
+  /** The all-zero id that a server sends in place of an id that it does not know. */
   static final UUID NOBODY = new UUID(0, 0);
 
   /**
@@ -36,7 +35,8 @@ public final class NodeKey {
    * Returns the node's pseudonym, or a made-up UUID of version 3 if the message has none.
    *
    * @param text the message as it is stored
-   * @param attempts a key that the sender repeats in each retry of this message, or null
+   * @param attempts a key that the sender repeats in each retry, so that retries get the same UUID;
+   * or null
    */
   public static UUID of(Product product, JsonNode message, String text, @Nullable String attempts) {
     var id = product.hasNodes() ? message.path("cluster").path("nodeId").asString("") : "";
@@ -46,7 +46,7 @@ public final class NodeKey {
     } else if (attempts != null) {
       return digest(attempts + "\n" + text);
     }
-    // Older agents send no retry key. Identical servers are common and retries are rare, so equal
+    // Older agents send no retry key. Identical servers are more common than retries, so equal
     // messages count as one node only if they have a value that no other server would send.
     return digest(isUnique(message) ? text : UUID.randomUUID().toString());
   }

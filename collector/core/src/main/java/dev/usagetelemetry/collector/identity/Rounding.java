@@ -1,8 +1,7 @@
 package dev.usagetelemetry.collector.identity;
 
 /**
- * Builds SQL expressions for the highest true value behind a count that an agent has rounded down
- * for privacy.
+ * Builds SQL for the highest true value behind a count that an agent has rounded down for privacy.
  */
 public final class Rounding {
 
@@ -15,8 +14,8 @@ public final class Rounding {
   private Rounding() {}
 
   /**
-   * Returns an SQL expression for the highest value that a count may represent. That is the count
-   * itself unless the condition {@code isCoarse} is true.
+   * Returns an SQL expression for the highest true value behind a count, which may have been
+   * rounded down if the SQL condition {@code isCoarse} is true and is otherwise exact.
    */
   public static String highest(String count, String isCoarse) {
     return "(CASE WHEN %s THEN %s ELSE %s END)".formatted(isCoarse, stepEnd(count), count);
@@ -24,7 +23,7 @@ public final class Rounding {
 
   /**
    * Returns an SQL expression for the highest number that is rounded down to this count. The steps
-   * are 1, 2, 5, 10, 20 and so on, so 20 gives 49.
+   * are 1, 2, 5, 10, 20 and so on, so 20 gives 49. A count that is no step stays as it is.
    */
   static String stepEnd(String count) {
     return STEP_END.formatted(count);

@@ -3,22 +3,21 @@ package dev.usagetelemetry.collector.identity;
 import dev.usagetelemetry.collector.schema.Leaders;
 
 /**
- * SQL expressions for the fraction of an installation that a node counts as, so that their sum over
- * nodes is a number of installations. The lower and the upper bound differ if the message does not
- * reveal enough.
+ * SQL expressions for the lowest and highest fraction of an installation that a node may count as.
+ * Summed over all nodes, they bound the number of installations.
  */
 public record Share(String least, String most) {
 
   /**
-   * The largest number of leaders that a cluster is assumed to have if its leaders send no cluster
-   * id. Without a limit, a fleet of any size could be one installation, and would never be large
-   * enough for a public page.
+   * The most leaders that a cluster is assumed to have if they send no cluster id. Without a limit,
+   * any fleet could be one installation, and so too small for a public page.
    */
   private static final int MAX_LEADERS = 100;
 
   /**
-   * Divides an installation equally among its nodes. A node that the cluster's size does not
-   * include, such as a client, gets no share, nor does a follower that knows no size.
+   * Counts each node as 1 divided by its cluster's size, with a range if that size may be rounded.
+   * A node that the size does not include, such as a client, counts as 0, as does a follower that
+   * knows no size.
    */
   static Share ofPeers(ClusterFields fields) {
     var isOutside =
@@ -38,9 +37,9 @@ public record Share(String least, String most) {
   }
 
   /**
-   * Counts a leader or standalone server as a whole installation, and a follower as nothing. A
-   * client, a node without a role, or one of several leaders may belong to a cluster that is
-   * already counted, so their bounds differ.
+   * Counts a leader or standalone server as one installation, and a follower as 0. A client or a
+   * node of unknown role counts as between 0 and 1. Where clusters have several leaders, a leader
+   * without a cluster id counts as between 1/{@link #MAX_LEADERS} and 1.
    */
   static Share ofLeaders(ClusterFields fields, Leaders leaders) {
     var isOnly = leaders == Leaders.ONE ? "true" : fields.hasClusterId();

@@ -14,9 +14,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * Detects changes to files and folders by polling their attributes. File system events would miss
- * changes on a network drive, and in a Kubernetes ConfigMap, where only a link to a hidden folder
- * changes.
+ * Detects changes to files and folders by polling. File system events would miss changes on a
+ * network drive, and in a Kubernetes ConfigMap, where only a link changes.
  */
 public final class FileWatch {
   private final List<Path> paths;
@@ -34,8 +33,8 @@ public final class FileWatch {
   }
 
   /**
-   * Returns true once for each change, but only when two calls in a row have seen the same state.
-   * That waits for a download to finish, since half of a file may look like a valid list.
+   * Returns true once when the files have changed and two calls in a row have seen the same new
+   * state. That waits for a download to finish, since half of a file may look like a valid list.
    */
   public boolean hasChanged() {
     var before = seen;
@@ -72,9 +71,9 @@ public final class FileWatch {
   }
 
   /**
-   * Returns the attributes that reveal a change. On Unix they include ctime, which alone shows new
-   * permissions or a copy that keeps the size and modification time. A pipe gets no attributes,
-   * because it cannot be read a second time.
+   * Returns the file attributes that reveal a change. On Unix they include ctime, the only one that
+   * shows new permissions, or a copy with the same size and modification time. The map is empty for
+   * a pipe, which cannot be read twice.
    */
   private static Map<String, Object> attributes(Path file) throws IOException {
     var view =

@@ -21,16 +21,16 @@ public record Access(
   public static final String TOKEN = "COLLECTOR_SENDER_TOKEN";
 
   /**
-   * The environment variable for the previous sender token. It is separate from the current token's
-   * variable, because a token may contain a comma or any other separator.
+   * The environment variable for the previous sender token. It is a variable of its own, because a
+   * token may contain any separator.
    */
   public static final String OLD_TOKEN = "COLLECTOR_OLD_SENDER_TOKEN";
 
   /**
-   * Reads the secrets from environment variables.
+   * Reads the page's password and the senders' tokens from environment variables.
    *
-   * @throws IllegalArgumentException if a secret would protect nothing, or could not be sent in a
-   *     header
+   * @throws IllegalArgumentException if one is unusable, such as an empty value, a token that is
+   * not ASCII, or a token that equals the password
    */
   public static Access of(Map<String, String> variables, boolean isOwnFleet) {
     var password = read(variables, PASSWORD);
@@ -57,8 +57,8 @@ public record Access(
   }
 
   /**
-   * Reads a variable and trims it, because a secret from a file often ends with a line break. Fails
-   * if the value is empty or has a character that the locale could not decode.
+   * Returns a variable's trimmed value, or empty if it is not set. A secret from a file often ends
+   * with a line break. Fails for a blank value, or one that the locale could not decode.
    */
   private static Optional<String> read(Map<String, String> variables, String name) {
     var value = Optional.ofNullable(variables.get(name)).map(String::strip);

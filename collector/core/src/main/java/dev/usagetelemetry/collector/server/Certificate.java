@@ -29,18 +29,13 @@ final class Certificate {
   private final String password;
   private volatile FileTime read;
 
-  /** Records the key store's modification time, without loading it yet. */
   Certificate(Path file, String password) throws IOException {
     this.file = file;
     this.password = password;
     this.read = Files.getLastModifiedTime(file);
   }
 
-  /**
-   * Loads the key store into TLS options.
-   *
-   * @throws IOException if the file is not a key store, or the password is wrong
-   */
+  /** Loads the key store into TLS options, or throws if the file or the password is wrong. */
   ServerSSLOptions options() throws IOException {
     var meant = Secret.withoutLineBreak(password);
     try {
@@ -68,7 +63,8 @@ final class Certificate {
   }
 
   /**
-   * Polls the key store file, and gives the server the new certificate whenever the file changes.
+   * Polls the key store file, and gives the server the new certificate when the file's modification
+   * time changes.
    */
   void follow(Vertx vertx, HttpServer server) {
     vertx.setPeriodic(POLL_INTERVAL_MILLIS, now -> renew(server));

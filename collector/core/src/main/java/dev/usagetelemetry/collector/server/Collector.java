@@ -28,27 +28,27 @@ public final class Collector implements AutoCloseable {
 
   /**
    * The size limit for a request's headers. It is generous, because a browser sends all cookies of
-   * the domain, including those of a single sign-on.
+   * the domain, including a single sign-on's.
    */
   private static final int MAX_HEADER_BYTES = 64 * 1024;
 
   /**
-   * The idle timeout of a connection. It also runs while a response is computed, and the page for
-   * millions of messages takes half a minute.
+   * The idle timeout of a connection. It must outlast the computation of the page, which takes half
+   * a minute for millions of messages.
    */
   private static final int IDLE_TIMEOUT_SECONDS = 120;
 
   /**
-   * How long a shutdown waits for requests in progress. It is longer than the timeout for a
+   * How long a shutdown waits for requests in progress. It is longer than the timeout for storing a
    * message.
    */
   private static final Duration SHUTDOWN_GRACE_PERIOD = Duration.ofSeconds(20);
 
   /**
-   * The dependencies that the server needs to receive messages.
+   * What the server needs to receive messages.
    *
    * @param reader is called for each request, because the reader is replaced when the schemas
-   *     change
+   * change
    */
   public record Receiving(
       Supplier<MessageReader> reader, Destination store, MeterRegistry metrics) {}
@@ -66,16 +66,15 @@ public final class Collector implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param documents is called for each request, because the documents are replaced when the
-   *     schemas, the version lists or the advisories change
+   * @param documents is called for each request, because the documents are replaced when their
+   * source files change
    * @param receiving null for a process that only serves documents
    * @throws IOException with a one-line reason, if the server cannot listen
    */
   public static Collector start(
       Listening listening, Supplier<Documents> documents, @Nullable Receiving receiving)
       throws IOException {
-    // The server serves no files, so turn off Vert.x's file cache, which would need a writable
-    // folder.
+    // The server serves no files, and Vert.x's file cache would need a writable folder.
     var files =
         new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
     var vertx =
@@ -150,7 +149,7 @@ public final class Collector implements AutoCloseable {
     return server.actualPort();
   }
 
-  /** Stops listening, finishes the requests in progress, and shuts Vert.x down. */
+  /** Stops the server, after a grace period for the requests in progress. */
   @Override
   public void close() {
     await(server.shutdown(SHUTDOWN_GRACE_PERIOD));

@@ -15,9 +15,9 @@ import io.vertx.core.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a request that waits for {@code 100 Continue} on HTTP/1.1, although it offers HTTP/2.
- * Vert.x would answer 101 first, against RFC 9110, 7.8, and curl then never sends the body. Vert.x
- * has no hook before that upgrade, but a transport sees each new connection.
+ * Prevents the upgrade to HTTP/2 of a request that expects {@code 100 Continue}. Vert.x would
+ * answer 101 first, against RFC 9110, 7.8, and curl then never sends the body. This is a transport
+ * because Vert.x has no other hook before the upgrade.
  */
 final class ContinueBeforeUpgrade extends NioTransport {
 
@@ -61,9 +61,9 @@ final class ContinueBeforeUpgrade extends NioTransport {
   }
 
   /**
-   * Passes the first two bytes of a connection on by themselves. From those, Vert.x sees that a
-   * POST is not HTTP/2's preface and adds its HTTP/1 decoder, behind which this handler can then
-   * insert {@link FirstRequest}.
+   * Passes on the first two bytes of a connection separately. They show Vert.x that a POST is not
+   * HTTP/2's preface, so it adds its HTTP/1 decoder, and {@link FirstRequest} can be inserted
+   * behind that before the request is decoded.
    */
   private static final class FirstBytes extends ChannelInboundHandlerAdapter {
 
@@ -87,8 +87,8 @@ final class ContinueBeforeUpgrade extends NioTransport {
   }
 
   /**
-   * Removes the {@code Upgrade} header from a request that expects {@code 100 Continue}. It handles
-   * only a connection's first request, because only that request can be upgraded.
+   * Removes the {@code Upgrade} header from a connection's first request if it expects {@code 100
+   * Continue}. Later requests cannot be upgraded anyway.
    */
   private static final class FirstRequest extends ChannelInboundHandlerAdapter {
 

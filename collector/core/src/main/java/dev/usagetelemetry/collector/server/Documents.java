@@ -46,7 +46,10 @@ public final class Documents {
     put("/health/live", () -> health(true));
   }
 
-  /** Adds the page, its data as JSON and as metrics, and each product's "What we collect" page. */
+  /**
+   * Adds the page of usage figures as HTML, JSON and Prometheus metrics, and each product's "What
+   * we collect" page.
+   */
   public Documents with(CurrentPage page, Products products, boolean withServices) {
     put(HTML, headers -> page.html(), "/", "/index.html");
     put(JSON, headers -> page.json(), "/figures.json");
@@ -62,8 +65,8 @@ public final class Documents {
   }
 
   /**
-   * Adds the notices for agents (advisories, releases and ends of support), and also serves them at
-   * the paths where {@code publish} writes them.
+   * Sets the notices for agents (advisories, releases and ends of support), and serves each
+   * product's at {@code /notices/PRODUCT.json}, where {@code publish} writes them too.
    */
   public Documents with(NoticeDocuments documents) {
     notices = new NoticeReplies(documents);
@@ -78,8 +81,8 @@ public final class Documents {
   }
 
   /**
-   * Waits for the page, and fails with 503 after a timeout or an error. The first page of a large
-   * fleet may take longer than an idle connection stays open.
+   * Returns a future of the page that fails with status 503 after a timeout or an error. The first
+   * page of a large fleet may take longer than an idle connection stays open.
    */
   private static Future<String> withTimeout(CompletionStage<String> page) {
     return Future.fromCompletionStage(page)
@@ -115,7 +118,10 @@ public final class Documents {
     return Reply.document(isUp ? 200 : 503, "application/json", state);
   }
 
-  /** Returns the handler for a path, which computes the reply from the request's headers. */
+  /**
+   * Returns the handler that computes the reply from a request's headers, or empty if the path has
+   * no document.
+   */
   Optional<Function<MultiMap, Future<Reply>>> at(String path) {
     return Optional.ofNullable(byPath.get(path));
   }

@@ -78,10 +78,10 @@ final class Guard implements Handler<HttpServerRequest> {
   }
 
   /**
-   * Returns whether a request seems to come directly from this machine: it names localhost or a
-   * loopback address, and is not HTTP/1.0. No name is resolved, because a web page can point its
+   * Returns whether a request seems to come directly from this machine: its Host is localhost or a
+   * loopback address, and it is not HTTP/1.0. No name is resolved, because a web page can point its
    * own name at 127.0.0.1. A proxy usually forwards its own name; nginx by default sends the
-   * address that it connects to, but uses HTTP/1.0.
+   * loopback address, but uses HTTP/1.0.
    */
   private static boolean isDirect(HttpServerRequest request) {
     var authority = request.authority();
@@ -93,8 +93,8 @@ final class Guard implements Handler<HttpServerRequest> {
   }
 
   /**
-   * Logs a warning, at most once, if the page has no password and {@code --own-fleet} is off. Call
-   * it on any sign that other machines can reach the collector.
+   * Warns, at most once, that anybody can read the page, unless it has a password or {@code
+   * --own-fleet} is on. Call it on any sign that other machines can reach the collector.
    */
   void warnIfPublic() {
     if (access.password() == null && !access.isOwnFleet() && !hasWarned.getAndSet(true)) {

@@ -4,9 +4,9 @@ import dev.usagetelemetry.collector.intake.RateLimiter;
 import java.time.Clock;
 
 /**
- * Limits the wrong guesses at a password or token from each address. Repeating the same wrong value
- * has its own limit, and counts only once against the address, so that a server with an outdated
- * token does not lock out others behind the same NAT.
+ * Limits the wrong guesses at a password or token from each address. A repeated wrong value has its
+ * own limit and counts only once against the address, so that one server's outdated token does not
+ * lock out others behind the same NAT.
  */
 final class GuessLimiter {
   private static final int MAX_PER_MINUTE = 10;
@@ -20,8 +20,8 @@ final class GuessLimiter {
   }
 
   /**
-   * Returns whether a guess may be checked. If not, even the right secret must be refused, or the
-   * reply would still reveal that it is right.
+   * Returns false if the address has made too many wrong guesses, or has repeated this guess too
+   * often. The request must then be refused unchecked, or the reply would reveal a right guess.
    */
   boolean allow(String address, String guess) {
     return !different.isAtLimit(address) && !repeated.isAtLimit(address + "\n" + guess);

@@ -61,10 +61,7 @@ final class Login {
         "this needs the password of the page, under any user name");
   }
 
-  /**
-   * Creates a login that accepts the bearer token, and also the previous token if {@code old} is
-   * given.
-   */
+  /** Creates a login that accepts the bearer token, and also {@code old} unless it is null. */
   static Login withToken(
       Secret token, @Nullable Secret old, Vertx vertx, SenderAddresses senders, Routes routes) {
     var oldUses = new OldTokenLog();
@@ -100,8 +97,8 @@ final class Login {
   }
 
   /**
-   * Passes the request on to its route if its credentials are right. Otherwise replies with 401, or
-   * with 429 after too many wrong guesses.
+   * Passes the request on to its route if its credentials are right, and otherwise replies with
+   * 401. After too many wrong guesses, it replies with 429 without checking them.
    */
   void admit(HttpServerRequest request) {
     if (guesses.allow(address(request), credentials(request))) {

@@ -15,9 +15,9 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one format of the page, with gzip if the client accepts it, and as 304 if the client's
- * ETag is current. The gzip bytes and the ETag are computed once for each new page, because the
- * event loop also receives the messages.
+ * Serves one format of the page, with gzip if the client accepts it, or as 304 if the client's ETag
+ * is current. The gzip bytes and the ETag are computed once for each new page, to keep the event
+ * loop free for incoming messages.
  */
 final class PageDocument {
 

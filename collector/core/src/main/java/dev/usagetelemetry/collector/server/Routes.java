@@ -30,8 +30,8 @@ final class Routes {
   private static final Pattern ENDPOINT = Pattern.compile("/|(?:/([^/]+))??(/v1/logs)?");
 
   /**
-   * Matches the paths that need no password. It is an allowlist, so a path that is added later is
-   * protected by default.
+   * Matches the paths that anybody may read without the password. It is an allowlist, so a path
+   * that is added later is protected by default.
    */
   private static final Pattern OPEN =
       Pattern.compile("/health(/live|/ready)?|/what-we-collect/[^/]+|/notices/[^/]+");
@@ -47,8 +47,8 @@ final class Routes {
   }
 
   /**
-   * Returns whose credentials a request needs. A POST needs only the senders' token, which is safe
-   * because a POST never returns a document.
+   * Returns whose credentials a request needs. If this process receives messages, a POST needs only
+   * the senders' token, which is safe because it never returns the page.
    */
   Audience audience(HttpServerRequest request) {
     if (intake != null && request.method().equals(HttpMethod.POST)) {
@@ -61,7 +61,8 @@ final class Routes {
   }
 
   /**
-   * Returns whether the response may contain the page's figures, and thus the names of services.
+   * Returns whether the response may contain usage figures, and thus the names of services. That is
+   * assumed for every path but {@code /metrics}.
    */
   boolean hasFigures(HttpServerRequest request) {
     return !path(request).equals("/metrics");
@@ -72,8 +73,8 @@ final class Routes {
   }
 
   /**
-   * Returns the reply to a request without the right credentials, and counts a POST as a refused
-   * message.
+   * Returns the reply to a request without the right credentials. If this process receives
+   * messages, a POST is also counted as refused.
    */
   Reply refusal(HttpServerRequest request, RefusedRequest refused) {
     return intake != null && request.method().equals(HttpMethod.POST)
@@ -119,8 +120,9 @@ final class Routes {
   }
 
   /**
-   * Returns whether a GET has the header that asks for notices (such as advisories). The agent's
-   * command line sends it to the URL for messages, which may also be the URL of the page.
+   * Returns whether a request is a GET to a URL for messages, with the header that asks for notices
+   * (such as advisories). The agent's command line sends it, and the same URL may also serve the
+   * page.
    */
   private boolean asksForNotices(HttpServerRequest request) {
     if (intake == null

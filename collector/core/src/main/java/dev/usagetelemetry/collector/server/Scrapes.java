@@ -6,9 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Answers requests for the page's figures as Prometheus metrics. A scraper gives up after ten
- * seconds, and the page of a large fleet takes longer. So while a new page is computed, a scraper
- * gets the previous metrics, or none before the first page.
+ * Serves the page's figures as Prometheus metrics. A scraper gives up after ten seconds, so while a
+ * large fleet's page is computed, it gets the previous metrics, or none before the first page.
  */
 final class Scrapes {
 

@@ -13,17 +13,14 @@ public final class Secret {
     this.digest = digest(text);
   }
 
-  /**
-   * Strips trailing line breaks from a password for another program, because a password that comes
-   * from a file often ends with one.
-   */
+  /** Strips trailing line breaks, which a password that comes from a file often has. */
   public static String withoutLineBreak(String text) {
     return text.replaceFirst("[\\r\\n]+\\z", "");
   }
 
   /**
-   * Returns whether a guess is the secret. It compares digests in constant time, so the timing
-   * reveals neither the secret's length nor how much of the guess is right.
+   * Returns whether a guess is the secret. Digests are compared in constant time, so the timing
+   * reveals nothing about the secret.
    */
   boolean is(String guess) {
     return MessageDigest.isEqual(digest, digest(guess));

@@ -3,25 +3,24 @@ package dev.usagetelemetry.collector.store;
 import java.nio.file.Path;
 
 /**
- * A file that a deletion affects.
+ * A file that a deletion of stored data affects.
  *
- * @param messages the number of messages in the file that are deleted or lose a field
+ * @param messages the number of messages that are deleted or lose a field; 0 unless the kind is
+ * {@link Kind#DAY}
  */
 public record AffectedFile(Path file, Kind kind, long messages) {
   public enum Kind {
-    /** A day's file, which is rewritten without the deleted data, or removed if nothing is left. */
+    /** A readable Parquet or DuckDB file of a day, from which the selected data is deleted. */
     DAY,
     /** A stored copy of a schema, which is rewritten without the deleted fields. */
     SCHEMA,
-    /** A damaged write-ahead log, in which only the selected data is overwritten. */
+    /** A damaged write-ahead log, in which only the data to delete is overwritten. */
     LOG,
-    /**
-     * A file that a deletion covers entirely, so its content is discarded without being searched.
-     */
+    /** A damaged or leftover file whose whole content is to be deleted, so it needs no search. */
     DISCARDED,
     /**
-     * A file that cannot be searched and may hold other data than the selection. It is left alone,
-     * because somebody may still repair it.
+     * A file in which the data to delete cannot be told from other data. It is left alone, because
+     * somebody may still repair it.
      */
     UNREADABLE
   }

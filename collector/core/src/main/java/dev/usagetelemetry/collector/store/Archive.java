@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the stored days of a data folder: converts each past day into Parquet files, hands the
- * files to readers, and removes expired days.
+ * Converts a data folder's past days to Parquet files, hands the files to readers, and removes
+ * expired days.
  */
 public final class Archive {
 
@@ -37,7 +37,7 @@ public final class Archive {
   private final DataFolder data;
   private final DamagedFiles damaged;
 
-  /** The ids of products that have messages but no schema, so that each is logged only once. */
+  /** The products whose missing schema has already been logged. */
   private final Set<String> unknown = new HashSet<>();
 
   private ParquetWriter writer;
@@ -48,7 +48,6 @@ public final class Archive {
     this(data, products, System::nanoTime);
   }
 
-  /** Creates an archive whose {@link Expiry} measures its one-hour delay with the given clock. */
   Archive(DataFolder data, Products products, LongSupplier nanoTime) {
     this.data = data;
     this.damaged = new DamagedFiles(data.scratch());
@@ -62,20 +61,21 @@ public final class Archive {
     copies = new OpenDayCopies(data, writer);
   }
 
-  /** Packs the days before today into Parquet files, and removes days older than {@code keep}. */
+  /** Converts the days before today to Parquet files, and removes days older than {@code keep}. */
   public void tidy(LocalDate today, Period keep) throws IOException {
     tidy(today, keep, new DayWriter(data));
   }
 
   /**
-   * Converts past days to Parquet and removes expired days, while this process stores messages
-   * through {@code store}.
+   * Converts past days to Parquet, and removes days older than {@code keep}.
+   *
+   * @param store this process's writer, which is kept from writing to a day during its conversion
    */
   synchronized void tidy(LocalDate today, Period keep, DayWriter store) throws IOException {
     var lock = data.filesLock().share();
     try (lock) {
-      // Remove expired days first, because a day that always fails to convert to Parquet must be
-      // removed too.
+      // Remove expired days first, so that a failing conversion to Parquet cannot prevent their
+      // removal.
       expiry.remove(today, keep);
       for (var day : data.openDays()) {
         if (day.isBefore(today)) {
@@ -101,22 +101,22 @@ public final class Archive {
 
   public interface Reading<T> {
     /**
-     * Computes the result.
+     * Computes a result from the stored messages.
      *
-     * @param files the Parquet files by product id, oldest first
+     * @param files the Parquet files by product id, oldest day first
      */
     T of(Map<String, List<Path>> files) throws SQLException;
   }
 
   /**
-   * Passes the Parquet files of all days to {@code reading}, using a temporary Parquet copy for
-   * each day that is not packed yet. A damaged day is left out, and {@link DataFolder#gaps} lists
+   * Passes the Parquet files of all days to {@code reading}, with temporary copies for the days
+   * that are still in DuckDB files. A damaged day is left out, and {@link DataFolder#gaps} lists
    * it.
    *
    * @param today the current day, which is left out if another process is writing its file
    * @param store this process's writer, or null if this process stores no messages
    * @throws DiskFull if there is no room for a copy, because figures without that day would look
-   *     complete
+   * complete
    */
   public <T> T read(LocalDate today, @Nullable DayWriter store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
@@ -124,10 +124,10 @@ public final class Archive {
   }
 
   /**
-   * Passes the Parquet files to {@code reading}, like {@link #read(LocalDate, DayWriter, Reading)}.
+   * Passes the stored days to {@code reading} as Parquet files.
    *
-   * @param withToday false to skip the cost of copying today's messages, for figures that show only
-   *     past days
+   * @param withToday false to skip the cost of converting today's DuckDB file, for figures that
+   * show only past days
    */
   public synchronized <T> T read(
       LocalDate today, boolean withToday, @Nullable DayWriter store, Reading<T> reading)
@@ -188,11 +188,10 @@ public final class Archive {
   }
 
   /**
-   * Opens the DuckDB file of a day for reading. If another process holds the file of a past day,
-   * waits for it, because a page without that day would look complete.
+   * Opens a day's DuckDB file for reading. If another process holds a past day's file, it waits,
+   * because a page without that day would look complete.
    *
-   * @return null if the file is gone, as after its conversion to Parquet, or if the day is not over
-   *     and another process is writing it
+   * @return null if the file is gone, or if another process holds it and the day is not over
    */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {
@@ -222,8 +221,8 @@ public final class Archive {
   }
 
   /**
-   * Adds the permanent Parquet files to the temporary copies of days that are still in DuckDB
-   * files. A file is skipped if its day has a copy, which already includes its rows.
+   * Returns the temporary Parquet copies in {@code open} together with the permanent Parquet files,
+   * by product id. A copy replaces the permanent file of its day, whose rows it includes.
    */
   private Map<String, List<Path>> withPacked(Map<String, List<Path>> open) throws IOException {
     var files = new TreeMap<>(open);

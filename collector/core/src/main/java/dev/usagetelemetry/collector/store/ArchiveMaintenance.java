@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts past days to Parquet and removes expired days in the background: at the collector's
- * start, every ten minutes, and right after midnight UTC, so that a page made at night includes the
- * day before.
+ * Converts past days to Parquet and removes expired days in the background: at startup, every ten
+ * minutes, and right after midnight UTC, so that a nightly page includes the day before.
  */
 public final class ArchiveMaintenance {
 
@@ -29,8 +28,8 @@ public final class ArchiveMaintenance {
   }
 
   /**
-   * Returns how long to sleep before the next run: the usual interval, or until one second after
-   * midnight if that is sooner. By then, the day's last messages are on disk.
+   * Returns the pause before the next run: the usual interval, or until one second after midnight
+   * UTC if that is sooner. By then, the day's last messages are on disk.
    */
   static Duration pause(Instant now) {
     var midnight = now.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS);

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Builds the SQL that turns a JSON message into a flat row, with one column for each combination of
- * field name and type in the day's messages.
+ * Builds the SQL that turns a JSON message into a flat row, with a column for each field name and
+ * type.
  */
 final class Columns {
 
   /**
    * SQL that converts a time span such as {@code 1.02:03:04.5} (days, hours, minutes, seconds) to
-   * whole seconds. The fraction is dropped, because it differs in each message and means nothing.
+   * seconds, dropping the fraction as noise.
    */
   private static final String TIME_SPAN_AS_SECONDS =
       "CASE WHEN %1$s IS NULL THEN NULL ELSE"
@@ -31,9 +31,8 @@ final class Columns {
   private final Map<StoredColumn, String> values = new LinkedHashMap<>();
 
   /**
-   * Maps an SQL condition to its column alias. Each condition says whether a section of counts or
-   * versions by name is complete, so that a missing name means "none". It is computed once for all
-   * names.
+   * The column aliases of the SQL conditions from {@link #isComplete}, by condition. All columns of
+   * one section of a message share a condition, so it is computed only once.
    */
   private final Map<String, String> conditions = new LinkedHashMap<>();
 
@@ -58,7 +57,7 @@ final class Columns {
   }
 
   /**
-   * Returns a query that parses the JSON bodies, for the columns of {@link #select} to read from.
+   * Returns a query that parses the JSON bodies into the input for {@link #select}.
    *
    * @param messages a query from {@link MergedMessages#of}
    */
@@ -76,10 +75,10 @@ final class Columns {
   }
 
   /**
-   * Returns the select list of a flat row, as SQL.
+   * Returns the SQL select list that turns a parsed message into a flat row.
    *
-   * @param named the column names of an existing Parquet file whose rows will be merged with these
-   *     rows. The same columns keep the same names
+   * @param named the column names in the day's existing Parquet file, which are reused so that old
+   * and new rows line up
    */
   String select(Map<StoredColumn, String> named) {
     var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -134,17 +133,18 @@ final class Columns {
   }
 
   /**
-   * Returns the SQL literal for a name that a message's counts or versions by name omit: 0 for a
-   * count, and otherwise the word for "none".
+   * Returns the SQL literal that is stored for an entry that a message omits because there is
+   * nothing to report: 0 for a counter, and otherwise {@code 'none'}, as for the version of an
+   * absent library.
    */
   static String none(Kind kind) {
     return kind == Kind.SIZE ? "0" : DuckDb.quoteLiteral(SchemaField.NONE);
   }
 
   /**
-   * Returns the alias of a condition that is true if a message has the section {@code key} (counts
-   * or versions by name), and the collector dropped no entry from it. Only then does a missing name
-   * mean "none" rather than "unknown".
+   * Returns the alias of an SQL condition that is true if a message has the JSON object {@code
+   * key}, which maps names to counts or versions, and the collector dropped no entry from it. Only
+   * then does a missing name mean "none" rather than "unknown".
    */
   private String isComplete(String key, Kind kind) {
     var sql =

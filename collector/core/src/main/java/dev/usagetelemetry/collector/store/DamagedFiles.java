@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps track of Parquet files that cannot be read. Files are checked only after a query has
- * failed, and a file that has been restored is used again.
+ * Tracks Parquet files that cannot be read. They are searched for only after a query has failed,
+ * and a restored file is used again.
  */
 final class DamagedFiles {
   private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
@@ -27,7 +27,7 @@ final class DamagedFiles {
 
   private final Path spill;
 
-  /** The files that were logged as damaged and are still damaged. */
+  /** The files that were damaged when last checked. */
   private final Set<Path> known = new HashSet<>();
 
   DamagedFiles(Path spill) {
@@ -53,7 +53,10 @@ final class DamagedFiles {
     }
   }
 
-  /** Checks all files, logs each newly damaged file, and returns whether it found any. */
+  /**
+   * Checks the files, and logs and remembers the damaged ones. Returns whether any of them was not
+   * known to be damaged before.
+   */
   boolean find(Map<String, List<Path>> files) throws SQLException {
     var before = known.size();
     try (var connection = DuckDb.inMemory(spill)) {
@@ -69,7 +72,7 @@ final class DamagedFiles {
   }
 
   /**
-   * Returns the files without those known to be damaged, after checking whether any was restored. A
+   * Returns the files by product id, without those that are missing or known to be still damaged. A
    * product with no file left is omitted.
    */
   Map<String, List<Path>> without(Map<String, List<Path>> files) throws SQLException {

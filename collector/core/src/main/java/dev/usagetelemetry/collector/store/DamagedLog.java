@@ -7,8 +7,7 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Erases selected data from a damaged DuckDB write-ahead log, which holds messages as plain text.
- * Only the selected bytes are overwritten, because the log may be the only copy of the other
- * messages.
+ * The rest stays, because the log may be the only copy of the other messages.
  */
 final class DamagedLog {
 
@@ -54,9 +53,9 @@ final class DamagedLog {
   }
 
   /**
-   * Returns a message with its selected data blanked, at the same length. The log does not show
-   * which product a message belongs to, so the message is taken to be the selected product's if
-   * that product's id occurs anywhere in the log.
+   * Returns the JSON text of a message without the data to delete, padded with zero bytes to its
+   * former length. The log does not show a message's product, so the selected product is assumed if
+   * its id occurs anywhere in the log.
    */
   private String message(String text) {
     if (!hasProduct
@@ -73,8 +72,8 @@ final class DamagedLog {
   }
 
   /**
-   * Blanks each run of printable characters that contains a selected value or key. Such a run may
-   * be the remains of a torn message.
+   * Overwrites with zero bytes each run of printable characters that contains a value or key to
+   * delete, because it may be the remains of a torn message.
    */
   private String fragments(String bytes) {
     var signs = selection.searchStrings();

@@ -18,12 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the layout of the {@code --data} folder. An "open day" such as {@code 2026-11-27.duckdb}
- * holds the messages of today, or of a day that is not packed yet. A "packed day" such as {@code
- * kafka/2026-11-26.parquet} holds one product's messages of a past day.
+ * receives a day's messages. Once the day is over, it is converted to a "packed day" for each
+ * product, such as {@code kafka/2026-11-27.parquet}.
  */
 public final class DataFolder {
 
-  /** The suffix that is appended to the name of a damaged file when it is set aside. */
   static final String DAMAGED = ".damaged";
 
   private static final Pattern OPEN_DAY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.duckdb");
@@ -41,10 +40,7 @@ public final class DataFolder {
   private static final String SUMMARIES = ".summaries";
   private static final Pattern SUMMARY = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)\\.json");
 
-  /**
-   * Matches the name of a product's folder. It excludes other folders of a volume, such as
-   * lost+found, which only root may read.
-   */
+  /** Matches the name of a product's folder, but not lost+found, which only root may read. */
   private static final Pattern PRODUCT = Pattern.compile("[a-z0-9][a-z0-9-]*");
 
   private final Path root;
@@ -62,7 +58,7 @@ public final class DataFolder {
     this.writingLock = new FolderLock(root.resolve(SCRATCH).resolve(WRITING_LOCK));
   }
 
-  /** Opens a data folder for writing, and creates the folder and its lock files if necessary. */
+  /** Opens a data folder for writing, and creates it if necessary. */
   public static DataFolder in(Path folder) throws IOException {
     var root = Files.createDirectories(folder).toAbsolutePath();
     var shared = root.resolve(SCRATCH);
@@ -73,13 +69,16 @@ public final class DataFolder {
       try {
         Ownership.makeReadable(Files.createFile(shared.resolve(lock)), root);
       } catch (FileAlreadyExistsException usual) {
-        // The lock file exists from an earlier start or from another process.
+        // An earlier start or another process has created the lock file.
       }
     }
     return new DataFolder(root, Scratch.among(shared));
   }
 
-  /** Opens a data folder for reading only. This process will change nothing in it. */
+  /**
+   * Opens a data folder for a process that stores no messages, without creating the folder or its
+   * lock files.
+   */
   public static DataFolder toRead(Path folder) {
     return new DataFolder(folder.toAbsolutePath(), null);
   }
@@ -88,10 +87,7 @@ public final class DataFolder {
     return isReadOnly;
   }
 
-  /**
-   * Returns this process's temporary folder, for DuckDB's spill files and for files that are still
-   * being written.
-   */
+  /** Returns this process's temporary folder, for DuckDB's spill files and unfinished files. */
   public synchronized Path scratch() {
     if (temporary == null) {
       temporary = Scratch.forReader(root.resolve(SCRATCH));
@@ -104,8 +100,8 @@ public final class DataFolder {
   }
 
   /**
-   * Returns the lock that is shared while days are read or converted to Parquet. A deletion holds
-   * it exclusively, so that no copy or summary is made from data that is being deleted.
+   * Returns the lock that processes share while they read days or convert them to Parquet. A
+   * deletion holds it exclusively, so that no copy or cached result keeps deleted data.
    */
   FolderLock filesLock() {
     return filesLock;
@@ -119,38 +115,33 @@ public final class DataFolder {
     return writingLock;
   }
 
-  /**
-   * Returns the marker file that each deletion replaces, so that a running collector can notice the
-   * deletion.
-   */
+  /** Returns the marker file that each deletion replaces to notify a running collector. */
   public Path deletionMark() {
     return root.resolve(SCRATCH).resolve("last-deletion");
   }
 
-  /** Returns the path of the list of permanently deleted fields. The file may not exist. */
   public Path deletedFields() {
     return root.resolve("deleted-fields.txt");
   }
 
   /**
-   * Returns the path of the list of deleted messages, which must not be stored again when the Kafka
-   * topic is replayed. The file may not exist.
+   * Returns the path of the list of deleted messages, which a replay of the Kafka topic must not
+   * store again.
    */
   Path deletedMessages() {
     return root.resolve("deleted-messages.txt");
   }
 
   /**
-   * Returns the path of the file with the Kafka offsets up to which messages have been packed into
-   * Parquet files. The file may not exist.
+   * Returns the path of the file with the Kafka offsets up to which messages are in Parquet files.
    */
   Path topicPosition() {
     return root.resolve("topic-position.txt");
   }
 
   /**
-   * Replaces a text file atomically, so that a crash leaves either the old or the new content. The
-   * file is readable by all users, so it must not contain messages.
+   * Replaces a text file atomically. The file is readable by all users, so it must not contain
+   * messages.
    */
   void replace(Path list, Collection<String> lines) throws IOException {
     var complete = Files.write(scratch().resolve(list.getFileName()), lines);
@@ -159,7 +150,8 @@ public final class DataFolder {
   }
 
   /**
-   * Reads the lines of a text file, without blank lines and comments. A missing file has no lines.
+   * Returns the trimmed lines of a text file, except blank lines and those that start with {@code
+   * #}. A missing file has no lines.
    */
   static List<String> lines(Path list) throws IOException {
     return Files.notExists(list)
@@ -189,7 +181,8 @@ public final class DataFolder {
   }
 
   /**
-   * Returns the days whose messages were stored but cannot be read, in ascending order.
+   * Returns the days for which the product's messages may be missing because a file is unreadable,
+   * in ascending order.
    *
    * @param read the product's readable files, as {@link Archive#read} passes them
    */
@@ -203,21 +196,21 @@ public final class DataFolder {
     return List.copyOf(gaps);
   }
 
-  /** Returns the stored days of all products that lie after {@code today}. */
+  /**
+   * Returns the days after {@code today} that have a DuckDB file or a Parquet file of any product.
+   */
   public List<LocalDate> daysAfter(LocalDate today) throws IOException {
     var days = packedDays();
     days.addAll(openDays());
     return List.copyOf(days.tailSet(today, false));
   }
 
-  /**
-   * Returns the path of the cached query results for a day's Parquet file. They can be recomputed.
-   */
+  /** Returns the path of the cached query results for a day's Parquet file. */
   Path summary(String product, LocalDate day) {
     return root.resolve(SUMMARIES).resolve(product).resolve(day + ".json");
   }
 
-  /** Removes each cached summary whose day's Parquet file has expired or was removed. */
+  /** Removes the cached query results of the days whose Parquet file is gone. */
   void removeOrphanedSummaries() throws IOException {
     for (var folder : list(root.resolve(SUMMARIES))) {
       var product = String.valueOf(folder.getFileName());
@@ -230,8 +223,8 @@ public final class DataFolder {
   }
 
   /**
-   * Removes the temporary Parquet copies of DuckDB files from the scratch folders of all processes.
-   * A running collector makes its copies again when it needs them.
+   * Removes the temporary Parquet copies that any process has made of DuckDB files. A running
+   * collector recreates its copies.
    */
   void removeCopies() throws IOException {
     for (var process : list(root.resolve(SCRATCH))) {
@@ -250,8 +243,8 @@ public final class DataFolder {
   }
 
   /**
-   * Returns the files of the matching days that a crash or a copy left behind and that no collector
-   * reads: damaged files, unfinished repairs, and write-ahead logs without their DuckDB file.
+   * Returns the files of the matching days that no collector reads but that may hold messages:
+   * damaged files, unfinished repairs, and write-ahead logs without their DuckDB file.
    */
   List<Path> leftovers(Predicate<LocalDate> days) throws IOException {
     return list(root).stream()
@@ -274,7 +267,6 @@ public final class DataFolder {
     Files.deleteIfExists(openDay(day));
   }
 
-  /** Removes the DuckDB file, the damaged files and the Parquet files of an expired day. */
   void removeDay(LocalDate day) throws IOException {
     removeOpenDay(day);
     for (var file : list(root)) {
@@ -288,7 +280,7 @@ public final class DataFolder {
     }
   }
 
-  /** Returns whether the folder has any stored day, or has had data deleted from it. */
+  /** Returns whether the folder has any stored day, or a deletion has ever run on it. */
   public boolean hasDays() throws IOException {
     return !days().isEmpty() || Files.exists(deletionMark());
   }
@@ -318,12 +310,11 @@ public final class DataFolder {
     return days(root, DAMAGED_DAY);
   }
 
-  /** Returns the days for which the product has a Parquet file, oldest first. */
   List<LocalDate> packedDays(String product) throws IOException {
     return days(root.resolve(product), PACKED_DAY);
   }
 
-  /** Returns the ids of the products that have a subfolder, for Parquet files or schema copies. */
+  /** Returns the ids of the products that have a subfolder. */
   List<String> products() throws IOException {
     var products = new ArrayList<String>();
     for (var path : list(root)) {

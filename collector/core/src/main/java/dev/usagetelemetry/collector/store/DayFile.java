@@ -14,8 +14,8 @@ import org.slf4j.event.Level;
  * Opens the DuckDB file of a day, and recovers it from damage.
  *
  * <p>A machine crash can leave a half-written entry in the write-ahead log, and DuckDB then refuses
- * the whole log. This class cuts that entry out, which is safe because no sender got a 204 for it.
- * A copy of the damaged log stays beside the file.
+ * the whole log. Cutting that entry out is safe, because its messages were never acknowledged to
+ * their senders. A copy of the damaged log stays beside the file.
  */
 public final class DayFile {
 
@@ -30,8 +30,8 @@ public final class DayFile {
           "not a valid DuckDB database file|Corrupt database file|replaying WAL.*does not exist");
 
   /**
-   * Matches DuckDB's error for a write-ahead log whose content is already in the database file.
-   * Such a log is left over from an earlier copy of the folder.
+   * Matches DuckDB's error for a write-ahead log whose content is already in the database file, as
+   * when it is left from an earlier copy of the folder.
    */
   private static final Pattern STALE_LOG = Pattern.compile("replaying WAL.*already exists");
 
@@ -46,8 +46,8 @@ public final class DayFile {
   private DayFile() {}
 
   /**
-   * Opens or creates a DuckDB file for writing. A file that is beyond repair is renamed, and a new
-   * file is created in its place.
+   * Opens or creates a DuckDB file for writing. A file that is beyond repair is renamed and
+   * replaced by a new one.
    */
   static DuckDBConnection open(Path file, Path spill) throws SQLException {
     while (true) {
@@ -75,7 +75,7 @@ public final class DayFile {
   }
 
   /**
-   * Opens a DuckDB file read-only and changes nothing. A damaged write-ahead log is repaired in a
+   * Opens a DuckDB file read-only without changing it. A damaged write-ahead log is repaired in a
    * temporary copy.
    */
   static DuckDBConnection read(Path file, Path spill) throws SQLException {
@@ -165,7 +165,6 @@ public final class DayFile {
 
   /**
    * Writes {@code bytes} to {@code to} atomically, with the owner and permissions of {@code log}.
-   * If writing fails, as on a full disk, no partial file stays.
    */
   private static void writeAtomically(Path log, byte[] bytes, Path to) throws IOException {
     var incomplete = Path.of(log + ".new");
@@ -192,7 +191,7 @@ public final class DayFile {
 
   /**
    * Renames a DuckDB file to {@code *.damaged} if the failure shows that it is beyond repair, and
-   * returns whether the file was renamed.
+   * returns whether it did.
    */
   static boolean trySetAside(Path file, SQLException failure) {
     if (!isDamaged(failure)) {
@@ -219,7 +218,7 @@ public final class DayFile {
   }
 
   /**
-   * Returns {@code name}, with a number appended if such a file exists, because the same day can be
+   * Returns {@code name}, with a number appended if such a file exists, because a day can be
    * damaged more than once.
    */
   private static Path unused(Path name) {

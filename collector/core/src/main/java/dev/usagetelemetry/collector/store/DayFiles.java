@@ -35,8 +35,8 @@ public final class DayFiles implements DayStore {
   }
 
   /**
-   * Packs all days before {@code day} into Parquet files. Messages that arrive later for those days
-   * are packed by the next call.
+   * Converts the days before {@code day} to Parquet files. Messages that arrive later for those
+   * days are converted by the next call.
    */
   @Override
   public void begin(LocalDate day) throws IOException {

@@ -5,22 +5,18 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
 
-/**
- * Stores messages under a day that the caller chooses. Messages of the same node and day are merged
- * by the {@link MergeRule}.
- */
+/** Stores messages under a day that the caller chooses, in a data folder or in OpenSearch. */
 public interface DayStore extends AutoCloseable {
 
   /**
-   * Stores messages of one day. When the call returns, all are durable. If it throws, some may have
-   * been stored.
+   * Stores messages of one day durably. If it throws, some may have been stored.
    *
    * @throws NotStored if a retry may succeed
    */
   void store(LocalDate day, List<StoredMessage> messages)
       throws NotStored, IOException, SQLException, InterruptedException;
 
-  /** Notifies the store that {@code day} has begun, so that all earlier days are over. */
+  /** Tells the store that all days before {@code day} are over. */
   void begin(LocalDate day) throws IOException, SQLException;
 
   @Override

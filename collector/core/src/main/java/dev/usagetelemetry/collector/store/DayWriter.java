@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the one DuckDB file of a day that this process has open for writing. DuckDB refuses to open
- * a file in two modes at once, so the code in this process that reads or packs days also goes
+ * Holds the one DuckDB file that this process has open for storing messages. DuckDB refuses to open
+ * a file in two modes at once, so code in this process that reads or converts days also goes
  * through this class.
  */
 public final class DayWriter implements AutoCloseable {
@@ -32,8 +32,8 @@ public final class DayWriter implements AutoCloseable {
   }
 
   /**
-   * Opens the day's DuckDB file if necessary, and runs {@code write} on it. A failure closes the
-   * file, because DuckDB then needs a new connection.
+   * Runs {@code write} on the day's DuckDB file. A failure closes the file, because DuckDB then
+   * needs a new connection.
    */
   synchronized void write(LocalDate day, Write write) throws SQLException {
     if (day.equals(reserved)) {
@@ -70,13 +70,13 @@ public final class DayWriter implements AutoCloseable {
     return open != null && open.day().equals(day);
   }
 
-  /** Returns a connection to a day's DuckDB file, for a reader in this process. */
+  /** Returns a new connection to a day's DuckDB file, for a reader in this process. */
   synchronized Connection connect(LocalDate day, LocalDate today) throws SQLException {
     if (isOpen(day)) {
       return requireNonNull(open).newConnection();
     }
-    // Today's file is opened in write mode even for a reader: a message may arrive at any moment,
-    // and a read-only connection would keep it from being stored.
+    // Open today's file in write mode, because a read-only connection would keep new messages from
+    // being stored.
     return day.isBefore(today)
         ? DayFile.read(data.openDay(day), data.scratch())
         : DayFile.write(data.openDay(day), data.scratch());
@@ -99,8 +99,8 @@ public final class DayWriter implements AutoCloseable {
   }
 
   /**
-   * Closes the open DuckDB file unless it is today's. Other processes can read a day only after it
-   * is closed, and on a quiet night no new message would cause that.
+   * Closes the open DuckDB file unless it is today's. Other processes cannot read an open file, and
+   * on a quiet night no new message would make the writer switch files.
    */
   synchronized void closeUnless(LocalDate today) {
     if (!isOpen(today)) {
@@ -108,7 +108,7 @@ public final class DayWriter implements AutoCloseable {
     }
   }
 
-  /** Closes the open DuckDB file, if any. The next write opens a file again. */
+  /** Closes the open DuckDB file until the next write. */
   @Override
   public synchronized void close() {
     var current = open;

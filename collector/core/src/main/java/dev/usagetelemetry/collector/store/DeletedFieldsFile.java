@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads and writes {@code deleted-fields.txt}, which has a line such as {@code kafka
- * configuration.insecure} (product and field) for each permanently deleted field.
+ * Reads and writes {@code deleted-fields.txt}, whose lines name a product and a permanently deleted
+ * field, as in {@code kafka configuration.insecure}.
  */
 final class DeletedFieldsFile {
   private DeletedFieldsFile() {}

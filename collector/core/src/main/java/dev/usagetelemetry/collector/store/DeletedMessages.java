@@ -14,23 +14,23 @@ import java.util.stream.Stream;
 
 /**
  * The list of deleted messages ({@code deleted-messages.txt}), which keeps a replay of the Kafka
- * topic from storing them again. Receipts (the ids by which a sender can have its messages deleted)
- * and versions are listed as digests, because no file may keep a deleted value.
+ * topic from storing them again. Receipts (ids for deletion requests) and versions are listed as
+ * digests, because no file may keep a deleted value.
  */
 final class DeletedMessages {
 
   private static final String HEADER =
       "# Format 1. Not stored again: PRODUCT DAYS VERSIONS RECEIPT BEFORE-DAY BEFORE-POSITION";
 
-  /** The placeholder for an empty column in a line of the list. */
   private static final String NONE = "-";
 
   /**
-   * One deletion, which is one line of the list. An empty list of products, days, versions or
-   * receipts matches every message.
+   * One deletion, which is one line of {@code deleted-messages.txt}. An empty list of products,
+   * days, versions or receipts matches every message.
    *
-   * @param beforeDay with {@code beforePosition}, limits a deletion without a receipt to messages
-   *     that had already arrived: those of earlier days, and those at earlier Kafka offsets
+   * @param beforeDay together with {@code beforePosition}, spares messages that arrived after the
+   * deletion: unless it names a receipt, it covers only messages of an earlier day or at an earlier
+   * Kafka offset
    */
   private record Entry(
       List<String> product,
@@ -79,10 +79,12 @@ final class DeletedMessages {
   }
 
   /**
-   * Appends a deletion to {@code deleted-messages.txt}.
+   * Records a deletion in {@code deleted-messages.txt}. A deletion by receipt covers future
+   * messages too, and ignores the last two parameters.
    *
-   * @param read the Kafka offsets up to which the affected days had been filled
-   * @param beforeDay a cutoff day for the case that those offsets are unknown or incomplete
+   * @param read the Kafka offsets before which the deletion applies
+   * @param beforeDay a day before which it applies too, in case those offsets are unknown or
+   * incomplete
    */
   static void add(
       DataFolder data,
@@ -118,9 +120,8 @@ final class DeletedMessages {
   }
 
   /**
-   * Lowers the offsets in each recorded deletion to at most {@code end}, the end of the Kafka
-   * topic. A topic that was restored to a shorter state reuses the offsets of deleted messages for
-   * new messages, which must not be dropped.
+   * Lowers the offsets of each recorded deletion to at most the Kafka topic's {@code end}. A topic
+   * restored to a shorter state reuses those offsets for new messages, which must not be dropped.
    */
   static void limitTo(TopicPosition end, DataFolder data) throws IOException {
     if (of(DataFolder.lines(data.deletedMessages()), data).entries.stream()

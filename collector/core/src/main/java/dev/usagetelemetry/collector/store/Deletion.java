@@ -17,9 +17,8 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * Removes messages or fields from every file of a data folder (contributing/decisions/0035). Each
- * file is replaced atomically, so a crash leaves it either unchanged or done, and running the
- * deletion again finishes the rest.
+ * Removes messages or fields from the files of a data folder (contributing/decisions/0035). Each
+ * file is replaced atomically, so after a crash, running the deletion again finishes the rest.
  */
 public final class Deletion {
   /**
@@ -48,7 +47,10 @@ public final class Deletion {
     return new Deletion(data, selection, false).run();
   }
 
-  /** Deletes the selection, and returns the affected files. */
+  /**
+   * Deletes the selection, and returns the affected files, including unreadable files that were
+   * left alone.
+   */
   public static List<AffectedFile> erase(DataFolder data, Selection selection)
       throws IOException, SQLException, InterruptedException {
     return new Deletion(data, selection, true).run();
@@ -73,7 +75,7 @@ public final class Deletion {
   }
 
   /**
-   * Removes cached summaries and temporary copies. Call this before rewriting a file: after a
+   * Removes cached query results and temporary copies. Call this before rewriting a file: after a
    * crash, the next run would find nothing to delete and would leave them in place.
    */
   private void removeDerivedFiles() throws IOException {
@@ -132,8 +134,8 @@ public final class Deletion {
   }
 
   /**
-   * Searches or erases the days that are still in DuckDB files. The writing lock makes incoming
-   * messages wait, so it is taken only if the selection may affect such a day.
+   * Searches or erases the days that are still in DuckDB files, and records the deletion. The
+   * writing lock makes incoming messages wait, so it is taken only if such a day may be affected.
    */
   private void openDays() throws IOException, SQLException, InterruptedException {
     if (selection instanceof Selection.Messages
@@ -153,8 +155,8 @@ public final class Deletion {
   }
 
   /**
-   * Records a deletion of messages, so that a replay of the Kafka topic does not store them again.
-   * Deleted fields are recorded separately, in {@code deleted-fields.txt}.
+   * Records erased messages in {@code deleted-messages.txt}, so that a replay of the Kafka topic
+   * does not store them again. Does nothing in a dry run or for a deletion of fields.
    */
   private void recordDeletion() throws IOException {
     var position = readUntil.with(TopicPosition.ofPackedDays(data));
@@ -239,9 +241,9 @@ public final class Deletion {
   }
 
   /**
-   * Adds a leftover file to the affected files and, when erasing, replaces its content with {@code
-   * bytes}. A file that becomes empty is deleted, unless it is named {@code *.damaged}: that name
-   * is how the page knows that the day has a gap.
+   * Reports a leftover file as affected and, unless this is a dry run, replaces its content with
+   * {@code bytes}. An emptied file is deleted unless its name contains {@code .damaged}, which
+   * tells the page that the day has a gap.
    */
   private void overwrite(Path file, AffectedFile.Kind kind, String bytes) throws IOException {
     findings.add(new AffectedFile(file, kind, 0));

@@ -7,12 +7,11 @@ import org.jspecify.annotations.Nullable;
 public interface Destination {
 
   /**
-   * Stores a message. The message is durable only when the returned stage completes.
+   * Stores a message, which is durable once the returned stage completes normally.
    *
    * @throws NotStored if the message is refused at once, as when the destination is down or full
    */
   CompletionStage<@Nullable Void> store(StoredMessage message) throws NotStored;
 
-  /** Returns whether messages can currently be stored, as far as is known. */
   boolean isUp();
 }

@@ -15,7 +15,7 @@ final class Disk {
   /** The free space below which a disk counts as full: enough for the largest message. */
   private static final int MIN_FREE_BYTES = 512 * 1024;
 
-  /** Matches the error messages of Unix and Windows for a full disk or an exhausted quota. */
+  /** Matches the Unix and Windows errors for a full disk or an exhausted quota. */
   private static final Pattern DISK_FULL_ERROR =
       Pattern.compile("No space left|Disk quota exceeded|not enough space");
 
@@ -30,15 +30,14 @@ final class Disk {
   }
 
   /**
-   * Returns whether a write failed because the disk is full. Checks the error text as well as the
-   * free space, because the failed write may have released space again.
+   * Returns whether a full disk explains a failure. Checks the error text as well as the free
+   * space, because a failed write may have released space again.
    */
   static boolean explains(Exception failure, DataFolder data) {
     return DISK_FULL_ERROR.matcher(String.valueOf(failure.getMessage())).find()
         || isFull(data.isReadOnly() ? data.scratch() : data.root());
   }
 
-  /** Returns the reason why a write failed, as one line for the log. */
   static String cause(Exception failure, DataFolder data) {
     return explains(failure, data)
         ? DiskFull.text(data)
@@ -49,8 +48,8 @@ final class Disk {
   }
 
   /**
-   * Tests that the disk has room by writing and removing a file. Unlike a check of the free space,
-   * this also detects an exhausted quota.
+   * Writes and removes a test file, and throws if the disk has no room. Unlike a check of the free
+   * space, this detects an exhausted quota.
    */
   static void probe(DataFolder data) throws IOException {
     var file = Files.createDirectories(data.scratch()).resolve("probe");

@@ -2,7 +2,10 @@ package dev.usagetelemetry.collector.store;
 
 import java.io.IOException;
 
-/** Thrown when a write fails because the disk of the data folder is full. */
+/**
+ * Thrown when a write fails because the disk of the data folder, or of a reader's temporary folder,
+ * is full.
+ */
 public final class DiskFull extends IOException {
   DiskFull(DataFolder data, Exception cause) {
     super(text(data), cause);

@@ -15,22 +15,19 @@ import org.duckdb.DuckDBDriver;
 public final class DuckDb {
 
   /**
-   * The storage format of new DuckDB files. It is an old format so that older DuckDB tools can read
-   * a day's file; a newer format would gain nothing.
+   * The storage format of new DuckDB files. It is old so that older DuckDB tools can read them; a
+   * newer format would gain nothing.
    */
   private static final String OLDEST_READER = "v1.2.0";
 
   /**
-   * The number of columns above which a table counts as wide, as when a field has hundreds of
-   * counters, each in its own column.
+   * A table with more columns than this counts as wide, as when a field has hundreds of counters.
    */
   public static final int MANY_COLUMNS = 200;
 
   private DuckDb() {}
 
-  /**
-   * Opens an in-memory database for queries over Parquet files, which spills to the given folder.
-   */
+  /** Opens an in-memory database that spills to the given folder. */
   public static DuckDBConnection inMemory(Path spill) throws SQLException {
     return connect("jdbc:duckdb:", "768MB", spill, false);
   }
@@ -57,9 +54,9 @@ public final class DuckDb {
   }
 
   /**
-   * Tunes a database for Parquet files with the given number of columns. For wide files, it turns
-   * off join ordering, for which DuckDB reads the statistics of every column in every file, needed
-   * or not. That takes a second for 15 files of 1,000 columns.
+   * Tunes DuckDB for Parquet files with this many columns. Above {@link #MANY_COLUMNS}, it turns
+   * off join ordering, which reads the statistics of every column in every file and takes a second
+   * for 15 files of 1,000 columns.
    */
   public static void expectColumns(Connection connection, int columns) throws SQLException {
     try (var statement = connection.createStatement()) {
@@ -81,7 +78,7 @@ public final class DuckDb {
         .collect(Collectors.joining(", ", "read_parquet([", "], union_by_name = true)"));
   }
 
-  /** Returns the DuckDB type of each column of an SQL FROM item, by column name. */
+  /** Returns the type of each column of an SQL FROM item, by column name. */
   public static Map<String, String> columns(Connection connection, String from)
       throws SQLException {
     var columns = new LinkedHashMap<String, String>();

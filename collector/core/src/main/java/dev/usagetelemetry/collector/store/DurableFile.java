@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/**
- * Moves a finished file into place durably and atomically, so that a crash leaves either all of it
- * or nothing.
- */
+/** Moves a finished file into place, so that a crash leaves either all of it or nothing. */
 final class DurableFile {
   private DurableFile() {}
 
-  /** Replaces the file {@code to} with {@code complete}, keeping its owner and permissions. */
+  /**
+   * Moves {@code complete} over the existing file {@code to}, whose owner and permissions are kept.
+   */
   static void replace(Path complete, Path to) throws IOException {
     Ownership.copy(to, complete);
     move(complete, to);
@@ -28,8 +27,7 @@ final class DurableFile {
       written.force(true);
     }
     Files.move(complete, to, StandardCopyOption.ATOMIC_MOVE);
-    // Sync the directory so that the rename survives a crash. Windows cannot open a directory, and
-    // has no equivalent call.
+    // Sync the directory so that the rename survives a crash. Windows has no way to do so.
     if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (var entry = FileChannel.open(folder)) {
         entry.force(true);

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the {@link Era} (the range of releases with the same schema) of a message from its version.
- * Most methods build SQL that does so.
+ * Finds the {@link Era} (the range of releases with the same schema) of a message from its version,
+ * in Java or in SQL.
  */
 public final class Eras {
   private static final Pattern NUMBERS = Pattern.compile(Era.NUMBERS);
@@ -20,8 +20,9 @@ public final class Eras {
   private Eras() {}
 
   /**
-   * Returns an SQL condition for the use of a deprecated feature. If a certain value shows the use
-   * and the row's release cannot report that value, it is NULL instead of false.
+   * Returns the SQL condition {@code isUsed}, but with NULL (unknown) instead of false in rows
+   * whose release cannot report the value that marks the deprecated feature. For a feature without
+   * such a value, the condition is unchanged.
    *
    * @param isUsed an SQL condition over rows that have the column {@code version}
    */
@@ -79,8 +80,8 @@ public final class Eras {
   }
 
   /**
-   * Builds nested SQL CASE expressions that find a version's era (range of releases with one
-   * schema) by binary search, because a product may have hundreds of releases.
+   * Returns nested SQL CASE expressions that find the index of a version's era (range of releases)
+   * by binary search, because a product may have hundreds.
    */
   private static String search(List<List<Long>> beginnings, int from, int to) {
     if (to - from == 1) {
@@ -96,8 +97,7 @@ public final class Eras {
   }
 
   /**
-   * Returns an SQL condition that is true if a row belongs to a wanted era (range of releases with
-   * one schema).
+   * Returns an SQL condition that is true if a row belongs to a wanted era (range of releases).
    *
    * @param number SQL for the index of the row's era, from {@link #number}
    */

@@ -12,17 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes days that are older than the retention period. If many days expire at once, the period or
- * the system clock may be wrong, so this class first logs what it would remove, and then waits for
- * an hour on a monotonic clock.
+ * Removes days that are older than the retention period. If many expire at once, the period or the
+ * system clock may be wrong, so it warns first and waits for an hour on a monotonic clock.
  */
 public final class Expiry {
 
   private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
 
   /**
-   * The limit for removing days without a warning and a delay: at most this many days within an
-   * hour, each overdue by at most this many days.
+   * Expired days are removed without a warning and a delay only up to this many in an hour, and
+   * only if none is overdue by more than this many days.
    */
   private static final int MAX_DAYS_WITHOUT_DELAY = 7;
 
@@ -35,11 +34,6 @@ public final class Expiry {
   private int removedThisHour;
   private long hourBegan;
 
-  /**
-   * Creates the expiry for a data folder.
-   *
-   * @param nanoTime a monotonic clock, such as {@link System#nanoTime}
-   */
   Expiry(DataFolder data, LongSupplier nanoTime) {
     this.data = data;
     this.nanoTime = nanoTime;
@@ -47,8 +41,8 @@ public final class Expiry {
   }
 
   /**
-   * Removes the days that are older than {@code keep}. If they are many or long overdue, it first
-   * only warns, and removes them in a call an hour later.
+   * Removes the days before {@code today} minus {@code keep}. If they are many or long overdue, it
+   * warns first, and leaves them to a call at least an hour later.
    */
   void remove(LocalDate today, Period keep) throws IOException {
     makeRoom(data, today, keep);
@@ -84,17 +78,16 @@ public final class Expiry {
   }
 
   /**
-   * Removes a few of the oldest expired days at once if the disk is full. A collector calls this
-   * before it starts, because even starting writes files.
+   * Removes a few of the oldest expired days if the disk is full. A collector calls this first,
+   * because even starting writes files.
    */
   public static void makeRoom(Path folder, LocalDate today, Period keep) throws IOException {
     makeRoom(DataFolder.toRead(folder), today, keep);
   }
 
   /**
-   * Removes a few of the oldest expired days without the usual one-hour delay if the disk is full.
-   * Their age is counted from the last Parquet file, so that a wrong system clock makes no day
-   * expire.
+   * Removes a few of the oldest expired days at once if the disk is full. Their age is counted from
+   * the newest past day that has a Parquet file, so that a wrong system clock makes no day expire.
    */
   private static void makeRoom(DataFolder data, LocalDate today, Period keep) throws IOException {
     if (!Disk.isFull(data.root())) {

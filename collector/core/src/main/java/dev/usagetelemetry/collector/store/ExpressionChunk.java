@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A chunk of a long list of SQL expressions. A field can have 1,000 counters, and one query that
- * groups by all of them would not fit into memory.
+ * A chunk of a long list of SQL expressions. One query that groups by 1,000 counters would not fit
+ * into memory.
  *
  * @param first the zero-based index of the chunk's first expression in the whole list
  */
@@ -13,7 +13,6 @@ public record ExpressionChunk(int first, List<String> values) {
 
   private static final int CHUNK_SIZE = 100;
 
-  /** Splits a list into chunks that are small enough for one query each. */
   public static List<ExpressionChunk> split(List<String> all) {
     return IntStream.iterate(0, from -> from < all.size(), from -> from + CHUNK_SIZE)
         .mapToObj(

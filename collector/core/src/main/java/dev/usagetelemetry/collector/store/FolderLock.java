@@ -12,16 +12,16 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-write lock between processes, based on a file lock. Collectors and readers share it, and a
- * {@link Deletion} holds it exclusively. The operating system releases the locks of a killed
- * process.
+ * A read-write lock between processes. Collectors and readers share it, and a {@link Deletion}
+ * holds it exclusively. It is a file lock, so the operating system releases it if a process is
+ * killed.
  */
 final class FolderLock {
   private final Path file;
 
   /**
-   * The channel that all threads share. A file lock belongs to the whole process, which loses it
-   * when any thread closes any channel to that file.
+   * The channel that all threads share, because a process loses its file lock when it closes any
+   * channel to that file.
    */
   private @Nullable FileChannel channel;
 
@@ -32,16 +32,16 @@ final class FolderLock {
   }
 
   /**
-   * Takes the lock in shared mode, waiting for a running deletion to end. Does nothing if the lock
-   * file is missing or unreadable, as in a read-only copy of a data folder.
+   * Takes the lock in shared mode, waiting for a running deletion. Does nothing if the lock file is
+   * missing or unreadable, as in a read-only copy.
    */
   Closeable share() throws IOException {
     return Files.isReadable(file) ? hold(true) : () -> {};
   }
 
   /**
-   * Takes the lock exclusively, waiting for all other processes to release it. Does nothing if the
-   * lock file is missing, as in a backup, which has no writer.
+   * Waits for the lock, and takes it exclusively. Does nothing if the lock file is missing, as in a
+   * backup, which has no writer.
    */
   Closeable take() throws IOException {
     return Files.notExists(file) ? () -> {} : hold(false);

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A snapshot of how far a data folder has read its Kafka topic. Each day's DuckDB file stores its
- * own offsets, and one file stores those of all days in Parquet. The highest offset counts, so
- * rewinding has to change all of them.
+ * A snapshot of how far a data folder has read its Kafka topic. Each DuckDB file stores its own
+ * offsets, and {@code topic-position.txt} stores those of the days in Parquet. The highest offset
+ * counts, so a rewind must lower them in every file.
  */
 final class FolderPosition {
 
@@ -25,7 +25,7 @@ final class FolderPosition {
   private boolean hasMessages;
 
   /**
-   * Reads the Kafka offsets of all days. A day whose file is unreadable contributes no offsets.
+   * Reads the Kafka offsets of all days whose files are readable.
    *
    * @throws SQLException if a day's file is in use or the disk is full, so that a retry may succeed
    */
@@ -36,8 +36,8 @@ final class FolderPosition {
     hasMessages = !data.packedDays().isEmpty();
     var lock = data.writingLock().share();
     try (lock) {
-      // Read the DuckDB files first. If one is converted to Parquet in the meantime, its offsets
-      // are then found in topic-position.txt, which is read afterward.
+      // Read the DuckDB files before topic-position.txt, to which a day's offsets move if it is
+      // converted to Parquet in between.
       for (var day : data.openDays()) {
         readOpenDay(day, today);
       }
@@ -72,8 +72,8 @@ final class FolderPosition {
   }
 
   /**
-   * Implements {@link TopicStore#rewind}: moves the folder's Kafka offsets back wherever it may
-   * lack messages. Going back too far is harmless, because a repeated message counts once.
+   * Moves the folder's Kafka offsets back wherever it may lack messages. Going back too far is
+   * harmless, because a repeated message counts once.
    *
    * @return the partitions that now end before the folder's former offset
    */
@@ -84,9 +84,8 @@ final class FolderPosition {
     var beforeDamage = beforeDamagedDays(position);
     for (var end : topic.end().next().entrySet()) {
       var partition = end.getKey();
-      // A topic that was restored from a snapshot may have grown past the folder's offset again.
-      // Then only the consumer group's offset, which was restored with the topic, shows that Kafka
-      // went back.
+      // A topic restored from a snapshot may have grown past the folder's offset again. Then only
+      // the consumer group's offset, which was restored too, reveals the restore.
       long offset =
           Math.min(
               beforeDamage.next().getOrDefault(partition, 0L),
@@ -103,8 +102,8 @@ final class FolderPosition {
   }
 
   /**
-   * Returns Kafka offsets that lie before all messages of the damaged days, so that those messages
-   * are read again. Returns {@code position} if no day is damaged.
+   * Returns Kafka offsets from which the messages of all damaged days are read again, or {@code
+   * position} if no day is damaged.
    */
   private TopicPosition beforeDamagedDays(TopicPosition position) throws IOException {
     if (damagedDays.isEmpty()) {
@@ -116,16 +115,16 @@ final class FolderPosition {
   }
 
   private void moveBackTo(TopicPosition limit) throws IOException, SQLException {
-    // Rewind the DuckDB files first, because converting one to Parquet merges its offsets into
-    // topic-position.txt, which would undo that file's rewind.
+    // Rewind the DuckDB files before topic-position.txt. Otherwise converting a day to Parquet in
+    // between would merge its higher offsets back into that text file.
     for (var day : ofOpenDays.entrySet()) {
       if (day.getValue().exceeds(limit)) {
         writer.write(day.getKey(), open -> open.limitPosition(limit));
       }
     }
     limit.limitPackedDays(data);
-    // Set each damaged file aside, so that its day is read from Kafka again only once. This step
-    // comes last, so that the next start still finds the damage if this process is killed.
+    // Rename each damaged file, so that its day is read from Kafka again only once. This comes
+    // last, so that the next start still finds the damage if this process is killed.
     for (var day : damagedDays.entrySet()) {
       writer.close();
       DayFile.trySetAside(data.openDay(day.getKey()), day.getValue());

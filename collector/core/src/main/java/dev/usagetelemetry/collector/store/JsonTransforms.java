@@ -10,16 +10,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds SQL that parses the JSON column {@code body} with as few calls of DuckDB's {@code
- * json_transform} as possible. A further call is needed to read one path as a second type, or to
- * read two keys that differ only in case.
+ * Builds SQL that parses the JSON column {@code body} with few calls of DuckDB's {@code
+ * json_transform}. One call cannot read a path as two types, or two keys that differ only in case.
  */
 final class JsonTransforms {
   private final List<ObjectNode> structures = new ArrayList<>();
 
   /**
-   * Registers a JSON path, and returns the SQL expression for its value. A value of another type is
-   * converted, or becomes NULL.
+   * Registers a JSON path, and returns the SQL expression for its value as the DuckDB type {@code
+   * type}. A value of another type is converted, or becomes NULL.
    */
   String value(List<String> path, String type) {
     var call = 0;
@@ -62,7 +61,10 @@ final class JsonTransforms {
         .collect(joining(", "));
   }
 
-  /** Returns the column alias for a call. The space in it avoids a clash with any field's name. */
+  /**
+   * Returns the column alias for the result of the {@code json_transform} call with this index. Its
+   * space avoids a clash with any field's name.
+   */
   private static String name(int call) {
     return "\"parsed " + call + "\"";
   }

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Keeps a copy of each schema that a data folder has been used with, in files such as {@code
- * my-server/schemas/000001.json}.
+ * Keeps copies of the schema files that messages were stored with, in files of the data folder such
+ * as {@code my-server/schemas/000001.json}.
  */
 public final class KeptSchemas {
   private static final Pattern NAME = Pattern.compile("\\d{6}\\.json");
@@ -25,8 +25,8 @@ public final class KeptSchemas {
   private KeptSchemas() {}
 
   /**
-   * Builds the products from the built-in schemas, the given schemas, and the copies of earlier
-   * schemas in the data folder.
+   * Builds the products from the built-in schemas, the given schemas, and the earlier schemas kept
+   * in the data folder.
    */
   public static Products read(DataFolder data, BuiltIns builtIns, List<NamedSchema> given)
       throws IOException {
@@ -39,7 +39,7 @@ public final class KeptSchemas {
 
   /**
    * Builds the products like {@link #read}, and saves a copy of each given schema that the data
-   * folder does not have yet. It is for a process that stores messages.
+   * folder does not have yet.
    */
   public static Products keep(DataFolder data, BuiltIns builtIns, List<NamedSchema> given)
       throws IOException {

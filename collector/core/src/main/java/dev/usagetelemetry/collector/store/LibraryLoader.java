@@ -11,19 +11,16 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A class loader that lets the collector run on a machine whose temporary folder is read-only or
- * mounted {@code noexec}.
- *
- * <p>DuckDB's driver unpacks its native library into that folder, which a running JVM cannot
- * change. But if the driver does not find the library in its jar, it asks its class loader for a
- * file. So this loader hides the library, and unpacks it in the data folder
- * (contributing/decisions/0023).
+ * A class loader for machines whose temporary folder is read-only or mounted {@code noexec}.
+ * DuckDB's driver unpacks its native library there, and a running JVM cannot change that folder.
+ * This loader hides the library in the jar, so the driver asks the loader for a file, which is
+ * unpacked in the data folder (contributing/decisions/0023).
  */
 public final class LibraryLoader extends URLClassLoader {
 
   /**
    * The system property with the path to which the native library is unpacked. A static field would
-   * not work, because the collector's classes in this loader are separate copies.
+   * not work, because this loader has its own copies of the collector's classes.
    */
   static final String FILE = "dev.usagetelemetry.collector.library";
 

@@ -22,9 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Merges two messages of the same node and day into one (contributing/decisions/0040). The later
  * message wins, except that usage counters and the time they cover add up, the highest peak stays,
  * and a deprecated feature stays used. If both messages have rounded numbers, the larger counter is
- * kept, because a sum would not be one of the rounding steps.
- *
- * <p>DuckDB files, Parquet files and OpenSearch all use this rule. The class is not thread-safe.
+ * kept, because a sum would not be one of the rounding steps. The class is not thread-safe.
  */
 final class MergeRule {
 
@@ -69,8 +67,8 @@ final class MergeRule {
 
   /**
    * Returns whether {@code message} could be the last message that was merged into {@code row}: it
-   * has the same uptime and version, and no higher counter. This detects repeats for rows without
-   * fingerprints of their messages, as written by releases up to 1.1.0.
+   * has the same uptime and version, and no higher counter. This detects repeated messages for rows
+   * from releases up to 1.1.0, which list no fingerprints.
    */
   boolean mayBeLastOf(ObjectNode row, ObjectNode message) {
     return (long) seconds(row.path("uptime")) == (long) seconds(message.path("uptime"))
@@ -91,16 +89,16 @@ final class MergeRule {
         || field.meaning() == SchemaField.Meaning.PEAK;
   }
 
-  /** Returns the JSON paths of the usage counters and peaks that the message's release reports. */
+  /** Returns the usage counters and peaks that apply to the message's version, by JSON path. */
   private Map<List<String>, SchemaField.Meaning> countersOf(ObjectNode message) {
     return counters.computeIfAbsent(
         Eras.of(product, message.path("version").stringValue("")), this::countersOf);
   }
 
   /**
-   * Returns the JSON paths of the usage counters and peaks of an era (a range of releases). A
-   * section of counters by name has one path, which also covers names that no schema here knows,
-   * unless its type differs between releases.
+   * Returns the usage counters and peaks of an era (a range of releases), by JSON path. A JSON
+   * object of named counters is listed as a whole, to cover names that no schema knows, unless its
+   * type differs between releases.
    */
   private Map<List<String>, SchemaField.Meaning> countersOf(Era era) {
     var paths = new LinkedHashMap<List<String>, SchemaField.Meaning>();
@@ -127,8 +125,8 @@ final class MergeRule {
   }
 
   /**
-   * Copies the earlier message's record that the collector dropped a value at {@code path} to the
-   * later message, because a sum with an unknown part is incomplete too.
+   * If {@code earlier} lists the value at {@code path} as dropped by the collector, lists it in
+   * {@code later} too, because a sum with an unknown part is incomplete.
    */
   private static void keepLoss(ObjectNode earlier, ObjectNode later, List<String> path) {
     var name = String.join(".", path);
@@ -160,8 +158,8 @@ final class MergeRule {
   }
 
   /**
-   * Returns a time span in seconds. An original message has the span as text, whereas a stored row
-   * or a merged message has a number of seconds.
+   * Returns a time span in seconds, or 0 if it is missing. The span is either text, as an agent
+   * sends it, or already a number of seconds.
    */
   private static double seconds(JsonNode span) {
     var parts = TIME_SPAN.matcher(span.stringValue(""));
@@ -189,8 +187,8 @@ final class MergeRule {
   }
 
   /**
-   * Sets the value at a JSON path, and creates missing parent objects. Does nothing if a parent
-   * exists but is not an object.
+   * Sets the value at a JSON path, creating missing parent objects. Does nothing if a parent is not
+   * an object.
    */
   static void set(ObjectNode message, List<String> path, JsonNode value) {
     var key = path.get(0);

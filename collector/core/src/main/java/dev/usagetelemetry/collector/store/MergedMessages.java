@@ -20,23 +20,20 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies the {@link MergeRule} to one product's messages in a day's DuckDB file, and to that day's
- * existing Parquet rows. The result has one message for each node and service label, so two
- * services that share a node id stay separate.
+ * Merges one product's messages in a day's DuckDB file, and that day's existing Parquet rows, into
+ * one message for each node and service label, by the {@link MergeRule}.
  *
- * <p>Each row lists the fingerprints of its messages. So a message counts once, even if a sender, a
- * replay of the Kafka topic or a second conversion after a crash repeats it.
+ * <p>Each row lists the fingerprints (hashes) of its messages. So a message counts once, even if a
+ * sender, a replay of the Kafka topic or a second conversion after a crash repeats it.
  */
 final class MergedMessages {
 
-  /**
-   * The name of the Parquet column that lists the fingerprints of the messages merged into a row.
-   */
+  /** The Parquet column that lists the fingerprints (hashes) of the messages merged into a row. */
   static final String FINGERPRINTS = "_messages";
 
   /**
    * SQL for a message's fingerprint: the first 32 bits of the MD5 of its body without the arrival
-   * time. It uses MD5 because DuckDB's own hash function may change between versions.
+   * time. DuckDB's own hash function may change between versions.
    */
   private static final String FINGERPRINT =
       "('0x' || md5(regexp_replace(body, %s, ''))[1:8])::UINTEGER"
@@ -68,9 +65,9 @@ final class MergedMessages {
       """;
 
   /**
-   * Combines the messages that needed no merging with the merged messages. An unmerged message
-   * whose node key is a version 3 UUID gets no fingerprint: its node sent no id, so that key is
-   * already a digest of the message.
+   * Combines the messages that needed no merging with the merged messages. An unmerged message gets
+   * no fingerprint (hash) if its node key is a version 3 UUID, because such a key is made up for
+   * that one message and already identifies it.
    */
   private static final String RESULT =
       """
@@ -101,14 +98,14 @@ final class MergedMessages {
   }
 
   /**
-   * Merges the messages, and returns a query for the result with the columns {@code node}, {@code
-   * body} and {@link #FINGERPRINTS}. The query covers every node in {@code messages}. It reads
-   * temporary tables, so it is valid until the next call with this connection.
+   * Merges each node's messages, and returns a query for the result with the columns {@code node},
+   * {@code body} and {@link #FINGERPRINTS}. The query is valid until the next call with this
+   * connection.
    *
    * @param messages an SQL FROM item with the columns {@code node}, {@code body} and {@code place}
-   *     (the order of arrival)
+   * (the order of arrival)
    * @param older the Parquet file of the same day, if it exists
-   * @param observer is called with each message that results from merging
+   * @param observer is called with each result for a node that needed merging
    */
   static String of(
       Connection day,
@@ -143,7 +140,7 @@ final class MergedMessages {
 
   /**
    * Returns an SQL FROM item for the rows of a Parquet file. It computes the column {@link
-   * Precision#COARSE} if the file is from an earlier release that did not store it.
+   * Precision#COARSE} (whether numbers may be rounded) if the file lacks it.
    */
   static String rows(Connection connection, Path file) throws SQLException {
     var stored = DuckDb.messages(List.of(file));
@@ -168,8 +165,8 @@ final class MergedMessages {
     if (part.getObject(3) == null) {
       sender.rows.add(asMessage(json));
     } else {
-      // A repeated message keeps its first position in the map. That matters because a stale
-      // write-ahead log repeats old messages after newer messages.
+      // A repeated message keeps its first position, because a stale write-ahead log repeats old
+      // messages after newer ones.
       sender.messages.put(part.getLong(3), text);
     }
   }
@@ -216,9 +213,9 @@ final class MergedMessages {
   }
 
   /**
-   * Returns the fingerprints of the messages that a row without stored fingerprints already
-   * includes. Messages are replayed in order, so these are all messages up to the last one that
-   * matches the row.
+   * Returns the fingerprints (hashes) of the messages that an old row, which lists none, already
+   * includes. Messages are replayed in order, so these are all up to and including the last message
+   * that matches the row.
    */
   private List<Long> upToLastOf(ObjectNode row, Map<Long, String> messages) {
     var all = List.copyOf(messages.entrySet());

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A tree of the JSON paths and value types that occur in a day's messages; each instance is one
- * path. It starts with the fields of the product's schema, and adds whatever else the messages
- * have, because the process that accepted them may have had a schema that this process lacks.
+ * A tree of the JSON paths and value types of a day's messages; each instance is one path. It holds
+ * the schema's fields and whatever else the messages have, because another process may have
+ * accepted them under another schema.
  */
 final class MessageShape {
   static final String ID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
   /**
-   * A loose pattern for a version or commit hash, which only has to distinguish it from a field
-   * name.
+   * A loose pattern for a version or commit hash, which only has to distinguish such a JSON key
+   * from a field name.
    */
   static final String VERSION = "(?:[^\".]*\\.[^\"]*|[0-9]+|[0-9a-f]{7,})";
 
@@ -68,14 +68,17 @@ final class MessageShape {
     return below.values();
   }
 
-  /** Returns whether any message has the list of fields whose values the intake dropped. */
+  /**
+   * Returns whether any added message has the key {@code _unknown}, which lists the fields whose
+   * values the collector dropped.
+   */
   boolean hasUnknown() {
     return hasUnknown;
   }
 
   /**
-   * Returns whether values of several types occur at this path, so that SQL must check each value's
-   * type.
+   * Returns whether the schema or the messages give this path several types, so that SQL must check
+   * each value's type.
    */
   boolean isMixed() {
     return kinds.size() + (below.isEmpty() ? 0 : 1) > 1;
@@ -119,8 +122,8 @@ final class MessageShape {
   }
 
   /**
-   * Infers the kind of a JSON value. Returns null for an object whose keys each get their own
-   * column, and for an array or a JSON null.
+   * Infers the kind of a JSON value. Returns null if the value gets no column of its own: for an
+   * array, a JSON null, or an object that is empty or whose keys become separate columns.
    */
   private @Nullable Kind kind(JsonNode value) {
     if (value.isBoolean()) {

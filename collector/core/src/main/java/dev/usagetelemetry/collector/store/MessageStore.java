@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores incoming messages in today's DuckDB file with group commit: all messages that arrive while
- * one batch is written to disk form the next batch. A single thread does all writing.
+ * Stores incoming messages in today's DuckDB file from a single thread. Messages that arrive while
+ * one batch is written form the next batch (group commit).
  */
 public final class MessageStore implements Destination, AutoCloseable {
 
@@ -28,14 +28,14 @@ public final class MessageStore implements Destination, AutoCloseable {
   private static final int MAX_BATCH_SIZE = 500;
 
   /**
-   * How long a start waits for today's DuckDB file, which the command {@code publish} may hold
-   * while it copies it.
+   * How long the collector waits at its start for today's DuckDB file, which the command {@code
+   * publish} may hold while copying it.
    */
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(20);
 
   /**
-   * The pause between attempts to write again after a failure such as a full disk. Each attempt
-   * reopens DuckDB and replays its write-ahead log, which is too slow to do for each message.
+   * The pause between test writes after a failure such as a full disk. Each reopens DuckDB and
+   * replays its write-ahead log, which is too slow to do for each message.
    */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
@@ -63,11 +63,11 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /**
-   * Opens today's DuckDB file and starts the writer thread. Waits briefly if another process has
-   * the file. On a full disk, the store starts as down instead of failing, so that the collector
-   * can remove old days and serve its page.
+   * Opens today's DuckDB file and starts the writer thread. On a full disk, the store starts but
+   * refuses messages, so that the collector can remove old days and serve its page.
    *
-   * @throws SQLException if the file cannot be opened, for example because another collector has it
+   * @throws SQLException if the file cannot be opened, as when another process still holds it after
+   * {@link #OPEN_TIMEOUT}
    */
   public static MessageStore open(DataFolder data, Clock clock)
       throws SQLException, InterruptedException {
@@ -104,7 +104,7 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /**
-   * Queues a message, which is on disk only when the returned stage completes.
+   * Queues a message, which is on disk once the returned stage completes normally.
    *
    * @throws NotStored if the queue is full or the store is down
    */
@@ -129,7 +129,7 @@ public final class MessageStore implements Destination, AutoCloseable {
     return !closed && !isDown;
   }
 
-  /** Returns the current day in UTC, which is the same for nodes all over the world. */
+  /** Returns the current day in UTC. */
   public LocalDate today() {
     return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
   }
@@ -191,8 +191,8 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /**
-   * Tries a test write, and marks the store as up if it succeeds. The store has to try by itself,
-   * because a load balancer sends no messages to a collector that is not ready.
+   * Marks the store as up if a test write succeeds. The test is needed because a load balancer
+   * sends no messages to a collector that is not ready.
    */
   private void probe() {
     try {
@@ -206,9 +206,9 @@ public final class MessageStore implements Destination, AutoCloseable {
   }
 
   /**
-   * Closes today's file and waits while a deletion holds the writing lock, refusing messages if
-   * that takes too long. Afterward reopens the file at once, because the open file keeps a second
-   * collector out.
+   * If a deletion holds the writing lock, closes today's file and waits, refusing messages if that
+   * takes too long. Then reopens the file at once, because the open file keeps a second collector
+   * out.
    */
   private void waitForDeletion(List<Waiting> batch) throws InterruptedException {
     if (!data.writingLock().isTaken()) {

@@ -8,9 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Loads DuckDB's native library, or fails with a one-line reason why this machine cannot load it.
- */
+/** Loads DuckDB's native library, or fails with a one-line reason. */
 final class NativeLibrary {
 
   private static final Path MAPPED = Path.of("/proc/self/maps");
@@ -22,7 +20,8 @@ final class NativeLibrary {
   /**
    * Loads DuckDB's native library, unless it is already loaded.
    *
-   * @param fallback the folder to unpack it to if the system's temporary folder is unusable
+   * @param fallback the folder to which {@link LibraryLoader} unpacks it if the system's temporary
+   * folder is unusable
    */
   static synchronized void load(Path fallback) throws SQLException {
     if (isLoaded) {
@@ -80,13 +79,13 @@ final class NativeLibrary {
         }
       }
     } catch (IOException | InvalidPathException stays) {
-      // Harmless: the library file stays until the driver deletes it at exit.
+      // Harmless: DuckDB's driver deletes the library file at exit.
     }
   }
 
   /**
    * Returns the lines of {@code /proc/self/maps}, which name the files that this process has
-   * mapped. The list is empty on other systems than Linux, or if that file is unreadable.
+   * mapped. The list is empty if that Linux file is unavailable.
    */
   private static List<String> mapped() {
     try {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.duckdb.DuckDBConnection;
 
-/** A writable DuckDB file with the messages of one day that is not packed into Parquet yet. */
+/** A day's DuckDB file, open for appending messages. */
 final class OpenDay implements AutoCloseable {
 
   /**
@@ -52,8 +52,7 @@ final class OpenDay implements AutoCloseable {
 
   /**
    * Opens a day's DuckDB file for writing, after waiting for a running deletion. The list of
-   * deleted fields is read only at this point, which suffices because each deletion makes writers
-   * reopen their file.
+   * deleted fields is read only here, because deleting a field makes writers reopen their file.
    */
   static OpenDay open(DataFolder data, LocalDate day) throws SQLException {
     try {
@@ -67,12 +66,12 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Opens the given file, in place of the day's usual DuckDB file, without taking the writing lock.
+   * Opens {@code file} in place of the day's usual DuckDB file, without taking the writing lock.
    */
   static OpenDay open(DataFolder data, LocalDate day, Path file) throws SQLException, IOException {
     var deleted = DeletedFieldsFile.read(data);
-    // A full disk can leave an empty file without a header. Such a file never held a message, so it
-    // is treated as new rather than damaged.
+    // A full disk can leave an empty file. It never held a message, so it counts as new rather than
+    // damaged.
     var isNew = file.toFile().length() == 0 && DayFile.log(file).toFile().length() == 0;
     try {
       if (isNew && Files.exists(file)) {
@@ -110,8 +109,7 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Stores all messages or none, because one flush of an appender is one transaction. When the call
-   * returns, the messages are in the write-ahead log on disk.
+   * Stores the messages durably: all or none, because one flush of an appender is one transaction.
    */
   void append(List<StoredMessage> messages) throws SQLException {
     appendRows(messages);
@@ -119,8 +117,8 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Stores messages from Kafka and the offsets that follow them in one transaction. If this fails,
-   * the caller must close this day.
+   * Stores messages and the Kafka offsets that follow them in one transaction. After a failure, the
+   * caller must close this object.
    */
   void append(List<StoredMessage> messages, TopicPosition after) throws SQLException {
     execute("BEGIN");
@@ -136,8 +134,8 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Lowers the Kafka offsets stored in this day's file to at most {@code limit}. If this fails, the
-   * caller must close this day.
+   * Lowers the Kafka offsets in this day's file to at most {@code limit}. After a failure, the
+   * caller must close this object.
    */
   void limitPosition(TopicPosition limit) throws SQLException {
     var position = TopicPosition.of(connection);
@@ -150,7 +148,7 @@ final class OpenDay implements AutoCloseable {
     }
   }
 
-  /** Rewrites the format version, which also serves as a test that the file is writable. */
+  /** Rewrites the file's format version, which also tests that the file is writable. */
   void writeFormat() throws SQLException {
     execute("UPDATE format SET number = 2");
   }
@@ -176,8 +174,8 @@ final class OpenDay implements AutoCloseable {
 
   private void requireDurable() throws SQLException {
     if (!Files.exists(DayFile.log(file))) {
-      // The write-ahead log is missing: either DuckDB has just emptied it, or somebody removed it
-      // while DuckDB still writes to it. A checkpoint makes the data durable in both cases.
+      // The write-ahead log is missing, because DuckDB has just emptied it or somebody has removed
+      // it. A checkpoint makes the data durable in both cases.
       execute("CHECKPOINT");
     }
     if (!isInPlace()) {
@@ -186,8 +184,8 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Returns the message's body without the permanently deleted fields. They are removed here
-   * because an intake process that writes to Kafka does not know this folder's deletions.
+   * Returns the message's body without the permanently deleted fields. A process that receives
+   * messages for Kafka does not know this folder's deletions, so it cannot remove them.
    */
   private String body(StoredMessage message) {
     var fields = deleted.get(message.product());
@@ -210,8 +208,8 @@ final class OpenDay implements AutoCloseable {
   }
 
   /**
-   * Returns the file key (the inode), or empty if the file does not exist. Windows has no file key,
-   * but also lets nobody replace an open file, so the path serves there.
+   * Returns the file key (the inode), or empty if the file does not exist. The path serves on
+   * Windows, which has no file key but lets nobody replace an open file.
    */
   private static Optional<Object> identity(Path file) {
     try {

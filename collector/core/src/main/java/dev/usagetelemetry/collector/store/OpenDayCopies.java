@@ -14,23 +14,19 @@ import java.util.function.Consumer;
 
 /**
  * Maintains temporary Parquet copies of the days that are still in DuckDB files, because the page's
- * queries read only Parquet. A copy stays in the scratch folder, so the next page converts only the
- * messages that have arrived since.
+ * queries read only Parquet. A copy is reused, so that an update converts only the new messages.
  */
 final class OpenDayCopies {
 
-  /**
-   * The name of the folder for the copies, within a process's scratch folder. A deletion removes
-   * it.
-   */
+  /** The subfolder of a process's scratch folder that holds the temporary Parquet copies. */
   static final String FOLDER = "open";
 
   /**
-   * The Parquet copy of one day.
+   * The temporary Parquet copy of one day.
    *
    * @param rows the number of rows of the day's DuckDB file that were copied
-   * @param source a stamp that changes if the day's DuckDB file or a permanent Parquet file is
-   *     replaced
+   * @param source a stamp of the last copied row and of the day's permanent Parquet files, which
+   * reveals that the copy is outdated
    * @param files the copy's files, by product id
    */
   private record Copy(long rows, String source, Map<String, Path> files) {}
@@ -45,10 +41,9 @@ final class OpenDayCopies {
   }
 
   /**
-   * Brings the Parquet copy of a day up to date.
+   * Brings the temporary Parquet copy of a day up to date, and returns its files by product id.
    *
-   * @param unknown is called with the id of each product that has no schema
-   * @return the copy's files, by product id
+   * @param unknown is called with the id of each product that is skipped for lack of a schema
    */
   Map<String, Path> of(Connection connection, LocalDate day, Consumer<String> unknown)
       throws SQLException, IOException {

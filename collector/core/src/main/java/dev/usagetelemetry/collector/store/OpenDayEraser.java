@@ -13,17 +13,16 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * Deletes selected data from the DuckDB file of a day that is not packed yet. It writes a new file,
- * because SQL's DELETE would leave the values in free blocks. The caller must hold the folder's
- * writing lock.
+ * Deletes selected data from a day's DuckDB file. It writes a new file, because SQL's DELETE would
+ * leave the values in free blocks. The caller must hold the data folder's writing lock.
  */
 final class OpenDayEraser {
   /** Rows are read in batches, because DuckDB's driver holds a whole result in memory. */
   private static final int BATCH_SIZE = 5_000;
 
   /**
-   * How long to wait for a collector to close the day's file. It needs under a second unless it is
-   * busy.
+   * How long to wait for a collector to close the day's file, which takes under a second unless the
+   * collector is busy.
    */
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(30);
 
@@ -59,14 +58,14 @@ final class OpenDayEraser {
         : Optional.of(new AffectedFile(file, AffectedFile.Kind.DAY, messages));
   }
 
-  /** Returns the Kafka offsets stored in the day's file. Call {@link #find} first. */
+  /** Returns the Kafka offsets that {@link #find} has read from the day's file. */
   TopicPosition position() {
     return position;
   }
 
   /**
-   * Rewrites the day's file without the selected messages. Deleted fields need no filter here,
-   * because {@link OpenDay} removes them from each message that it appends.
+   * Rewrites the day's file without the selected data. {@link OpenDay} removes deleted fields while
+   * it appends, so only whole messages are filtered here.
    */
   void erase() throws SQLException, IOException {
     var rest = data.scratch().resolve("rest.duckdb");
@@ -84,8 +83,8 @@ final class OpenDayEraser {
           kept.append(List.of(), position);
         }
       }
-      // Closing DuckDB merges the write-ahead log into the file, but reports no failure. So check
-      // that no log is left, because the one rename below must replace all of the data.
+      // Closing DuckDB merges the write-ahead log into the file, but reports no failure. Check that
+      // no log is left, because a single rename must replace all of the data.
       if (Files.exists(DayFile.log(file)) || Files.exists(DayFile.log(rest))) {
         throw new IOException(file + " cannot be written anew: check the free space of its disk");
       }
@@ -120,8 +119,8 @@ final class OpenDayEraser {
   }
 
   /**
-   * Reads one batch of messages from row {@code from}, in order of arrival. The order must be kept,
-   * because a node's last message wins.
+   * Reads one batch of messages, starting at row {@code from}. They stay in order of arrival,
+   * because a node's last message wins in a merge.
    */
   private static List<StoredMessage> read(Connection connection, long from) throws SQLException {
     var sql =

@@ -10,14 +10,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Sets owners and permissions so that the collector can still use its files after root has run a
- * command. It does nothing on Windows, where a file inherits the permissions of its folder.
+ * command. On Windows, files inherit their folder's permissions instead.
  */
 final class Ownership {
   private Ownership() {}
 
   /**
    * Gives {@code to} the owner, group and permissions of {@code from}, the file that it will
-   * replace.
+   * replace. Failing to set them is an error only if the owners differ.
    */
   static void copy(Path from, Path to) throws IOException {
     var view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
@@ -45,8 +45,8 @@ final class Ownership {
   }
 
   /**
-   * Makes a new file or folder readable by all users, and gives it to the data folder's owner if
-   * this user may do so. Use it only for files that contain no messages.
+   * Makes a file or folder readable by all users, and gives it to the data folder's owner if
+   * permitted. The file must contain no messages.
    */
   static void makeReadable(Path file, Path dataFolder) throws IOException {
     var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
@@ -58,8 +58,8 @@ final class Ownership {
         view.setPermissions(rights);
         view.setOwner(Files.getOwner(dataFolder));
       } catch (FileSystemException notAllowed) {
-        // Not being allowed to change the owner is normal, as on a volume that belongs to root and
-        // is shared through its group.
+        // Being unable to change the owner is normal, as on a volume that belongs to root and is
+        // shared through its group.
       }
     }
   }

@@ -85,7 +85,7 @@ final class PackedDayEraser {
 
   /**
    * Returns SQL that is true if {@code condition} holds for any column of the matching fields. A
-   * field has several columns if its type has changed between releases.
+   * field has several columns if it was sent with several types.
    */
   private String any(Predicate<String> fields, UnaryOperator<String> condition) {
     return columns.entrySet().stream()
@@ -95,15 +95,16 @@ final class PackedDayEraser {
   }
 
   /**
-   * Returns the select list for the rewritten file. It adds the column {@link Precision#COARSE} to
-   * a file of an earlier release, because the fields that this column is derived from may be
-   * deleted now.
+   * Returns the select list for the rewritten file, without the deleted fields. It always has
+   * {@link Precision#COARSE} (whether numbers may be rounded), because an older file derives that
+   * from fields that may be deleted now.
    */
   private List<String> keptColumns() {
     return Stream.concat(columns.values().stream(), Stream.of(Precision.COARSE))
         .distinct()
         .filter(name -> !deleted().cover(StoredColumn.sentAs(name)))
-        // Deleting a field also drops the fingerprints, which were computed from its values.
+        // Deleting a field also drops the column of message fingerprints, which are hashes over the
+        // deleted values.
         .filter(
             name ->
                 selection instanceof Selection.Messages

@@ -19,22 +19,22 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Builds the SQL that reads Parquet files as one column for each field of a product. The files hold
- * values as they were sent, and each row is interpreted by the schema of its release at query time.
- * So a schema that is added late also corrects earlier days.
+ * Builds the SQL that reads Parquet files with one column for each field of a product. Each row is
+ * interpreted by the schema of its release at query time, so a schema that is added late also
+ * corrects earlier days.
  */
 public final class PackedDays {
   /**
-   * The suffix of a column for values of a field that changed its unit or meaning, from releases
-   * for which no schema says which one applies.
+   * The suffix of the column for a field's values whose unit or meaning is unknown, because it
+   * changed between releases and no schema says which one applies.
    */
   public static final String UNASSIGNED = "_unassigned";
 
   private static final String ERA = "\"era of the row\"";
 
   /**
-   * Lists each Parquet file with a digest of its column names and types, so that files with the
-   * same layout can be read together.
+   * Lists each Parquet file with a digest of its column names and types, so that files with equal
+   * columns can be read together.
    */
   private static final String LAYOUTS =
       """
@@ -54,7 +54,8 @@ public final class PackedDays {
   }
 
   /**
-   * Returns an SQL FROM item for the rows of the files. A field that is in no file gets no column.
+   * Returns an SQL FROM item for the rows of a product's Parquet files. A field that is in no file
+   * gets no column.
    */
   public static String of(Connection connection, Product product, List<Path> files)
       throws SQLException {
@@ -66,9 +67,8 @@ public final class PackedDays {
   }
 
   /**
-   * Returns the SQL union of the files. It groups them by their Parquet schema, and gives each
-   * combination of name and type its own alias. DuckDB's own union would convert two types under
-   * the same name, or fail.
+   * Returns the SQL union of the files, with a separate column for each combination of name and
+   * type. DuckDB's own union would convert two types under the same name, or fail.
    */
   private String union(Connection connection, List<Path> files) throws SQLException {
     var byLayout = new LinkedHashMap<String, List<Path>>();
@@ -129,8 +129,8 @@ public final class PackedDays {
   private String value(SchemaField field, String stored) {
     var alike = history.lookalikes(field);
     if (field.kind() == Kind.WORD && !field.isListed() && alike.size() > 1) {
-      // Releases send either a token (a word from a fixed list) or a version under this name, so
-      // the value itself shows which field it belongs to.
+      // Some releases send a word from a fixed list under this name, and others a version, so the
+      // value itself shows which field it belongs to.
       var tokens =
           alike.stream()
               .flatMap(each -> each.words().stream())
@@ -143,8 +143,9 @@ public final class PackedDays {
   }
 
   /**
-   * Returns SQL that turns a stored "none" (0, the word for none, or an empty map) into NULL in
-   * rows whose release cannot report the field. For those rows, the value is unknown.
+   * Returns SQL for {@code value} that is NULL (unknown) where the row's release cannot report the
+   * field and the stored value only marks an absence: an empty map, or the 0 or "none" that fills
+   * in an omitted entry.
    */
   private String reported(List<SchemaField> fields, String value) {
     var first = fields.get(0);
@@ -171,7 +172,6 @@ public final class PackedDays {
             .formatted(Eras.among(product, ERA, isWanted), value, otherwise);
   }
 
-  /** Returns the DuckDB type of a field's column. */
   public static String typeOf(SchemaField field) {
     return StoredColumn.of(field.sentAs(), field.kind()).type();
   }

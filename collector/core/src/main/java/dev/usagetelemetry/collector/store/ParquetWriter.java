@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Packs the messages of a day into Parquet files, with one row for each result of {@link
- * MergedMessages}.
+ * Converts a day's messages from DuckDB to Parquet files, with one row for each node and service
+ * label.
  */
 final class ParquetWriter {
 
   /**
-   * The query for all rows of a day. It selects the day, the node and the flat columns from the
-   * parsed messages, appends the older rows ({@link #OLDER}) if there are any, and sorts the
-   * result.
+   * The query for a day's Parquet rows: the newly parsed messages, followed by placeholders for the
+   * day's older rows ({@link #OLDER}) and for an ORDER BY.
    */
   private static final String ROWS =
       """
@@ -41,22 +40,25 @@ final class ParquetWriter {
   private static final String OLDER = "UNION ALL BY NAME FROM %s ANTI JOIN %s USING (node)";
 
   /**
-   * The zstd level for a file that is kept. A temporary copy is soon rewritten, and uses a faster
-   * level.
+   * The zstd level for a permanent Parquet file. A temporary copy is soon rewritten, and uses a
+   * faster level.
    */
   private static final int ZSTD_LEVEL_SMALL = 9;
 
   private static final int ZSTD_LEVEL_FAST = 1;
 
   /**
-   * A sort order that puts the nodes of a cluster next to each other. They list the same member
-   * ids, which then compress far better.
+   * A sort order that puts the nodes of a cluster next to each other, so that their equal member
+   * lists compress well.
    */
   private static final String BY_CLUSTER = "list_min(map_keys(gossip)), node";
 
   private static final int ROW_GROUP_SIZE = 122_880;
 
-  /** Limits a Parquet row group with many columns, because a whole group is held in memory. */
+  /**
+   * The limit for rows times columns in a row group of a wide Parquet file, because a whole group
+   * is held in memory.
+   */
   private static final int MAX_CELLS_PER_ROW_GROUP = 4_000_000;
 
   private final DataFolder data;
@@ -68,10 +70,10 @@ final class ParquetWriter {
   }
 
   /**
-   * Packs a past day into a Parquet file for each product, and removes its DuckDB file. The DuckDB
-   * file stays if any product was not packed.
+   * Converts a past day to a Parquet file for each product, and removes its DuckDB file if all
+   * products were converted.
    *
-   * @return the ids of the products that could not be packed because they have no schema
+   * @return the ids of the products that were skipped because they have no schema
    */
   List<String> pack(LocalDate day) throws SQLException, IOException {
     var unknown = new ArrayList<String>();
@@ -120,10 +122,9 @@ final class ParquetWriter {
 
   /**
    * Merges a product's messages in {@code range} with the day's existing rows, and writes the
-   * result as Parquet.
+   * result to the Parquet file {@code to}.
    *
    * @param rows the Parquet file with the existing rows; it need not exist
-   * @param to the file to write or replace
    */
   void write(
       Connection connection, Product product, LocalDate day, Rows.Range range, Path rows, Path to)
@@ -143,8 +144,7 @@ final class ParquetWriter {
         range,
         row -> shape.addKeys(StoredJson.parse(row.getString(1))));
     var columns = new Columns(shape);
-    // Rows with many columns are too large to sort, so in that case the JSON messages are sorted
-    // before they are split into columns.
+    // Rows with many columns are too large to sort, so their JSON messages are sorted instead.
     var isWide = columns.count() > DuckDb.MANY_COLUMNS;
     var hasClusters =
         older.isEmpty()
@@ -177,7 +177,8 @@ final class ParquetWriter {
   }
 
   /**
-   * Writes the given columns of an SQL FROM item to a Parquet file, in the format of a packed day.
+   * Writes the given columns of an SQL FROM item to a Parquet file, with the same settings as a
+   * day's permanent file.
    */
   static void write(Connection connection, List<String> columns, String from, Path file)
       throws SQLException {

@@ -6,21 +6,24 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Decides whether a message is coarse, which means that its numbers may have been rounded down. A
- * coarse message has an uptime of whole hours, no fraction of a second, and no Java version. The
- * decision applies to the message as it arrived, so code that removes the Java version must record
- * it with {@link #keep}.
+ * Decides whether a message is coarse, which means that its numbers may have been rounded down for
+ * privacy. A message counts as coarse unless it has a Java version, an uptime that is not whole
+ * hours, or a fraction of a second in {@code countedFor}. Code that removes the Java version must
+ * call {@link #keep} to preserve the result.
  */
 public final class Precision {
 
-  /** The JSON key and the Parquet column that record whether a message had rounded values. */
+  /**
+   * The JSON key and the Parquet column that record whether a message's numbers may be rounded
+   * down.
+   */
   public static final String COARSE = "_coarse";
 
   private static final String JAVA = "environment.javaVersion";
 
   /**
-   * A regular expression, the same in Java and in DuckDB, that finds a sign in a message's JSON
-   * that its numbers are not rounded.
+   * A regular expression, valid in Java and in DuckDB, that finds a sign of unrounded numbers in a
+   * message's JSON.
    */
   private static final String EXACT =
       String.join(
@@ -34,14 +37,17 @@ public final class Precision {
 
   private Precision() {}
 
-  /** Returns whether a message has a Java version. Call this before removing any field from it. */
+  /**
+   * Returns whether a message has a Java version. Call this before removing fields, and pass the
+   * result to {@link #keep}.
+   */
   public static boolean hasJava(ObjectNode message) {
     return message.path("environment").has("javaVersion");
   }
 
   /**
-   * Marks a message as exact (unrounded) if its Java version, which has since been removed, was the
-   * only evidence of that.
+   * Marks a message as having unrounded numbers if its Java version, which has since been removed,
+   * was the only evidence of that.
    *
    * @param hadJava the result of {@link #hasJava} before fields were removed
    * @return whether the message was changed
@@ -58,15 +64,18 @@ public final class Precision {
     return !IS_EXACT.matcher(message.toString()).find();
   }
 
-  /** Returns an SQL condition for whether the JSON message in a text column is coarse (rounded). */
+  /**
+   * Returns an SQL condition that is true if the numbers of the JSON message in a text column may
+   * be rounded down.
+   */
   static String ofBody(String column) {
     return "NOT regexp_matches(%s, %s)".formatted(column, DuckDb.quoteLiteral(EXACT));
   }
 
   /**
-   * Returns an SQL condition, never NULL, for whether a Parquet row is coarse (rounded). Releases
-   * up to 1.1.0 stored no such column, so their rows count as coarse if they have no Java version
-   * and an uptime of whole hours.
+   * Returns an SQL condition, never NULL, that is true if a Parquet row's numbers may be rounded
+   * down. Releases up to 1.1.0 did not store that, so it is assumed for their rows unless they have
+   * a Java version or an uptime that is not whole hours.
    *
    * @param columns the names of the columns that the rows have
    */

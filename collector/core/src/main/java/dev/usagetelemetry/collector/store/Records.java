@@ -9,9 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the rows of a query to Java records, column by column in the order of the components. SQL's
- * NULL becomes 0 or false in a primitive component, which suits the sum of no rows. A list column
- * must hold whole numbers.
+ * Maps query rows to Java records, in the order of the components. NULL becomes 0 or false in a
+ * primitive component, which suits the sum of no rows. A list column must hold whole numbers.
  */
 public final class Records {
 
@@ -23,14 +22,12 @@ public final class Records {
 
   private Records() {}
 
-  /** Reads each row of a relation, with all its columns, as a record. */
   public static <T> List<T> of(Class<T> type, Relation relation) throws SQLException {
     return of(type, relation, "*", "");
   }
 
   /**
-   * Runs {@link Relation#select} with the given columns and clauses, and reads each row as a
-   * record.
+   * Reads each row of a {@link Relation#select} as a record.
    *
    * @throws IllegalArgumentException if the number of columns does not fit the record
    */
@@ -47,7 +44,6 @@ public final class Records {
     return records;
   }
 
-  /** Computes SQL aggregates over a relation, and returns the single result row as a record. */
   public static <T> T one(Class<T> type, Relation relation, String aggregates) throws SQLException {
     return of(type, relation, aggregates, "").get(0);
   }

@@ -13,12 +13,12 @@ import java.util.UUID;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Stores and reads the number of refused messages of each product. The counts are stored as
- * messages of a pseudo-product, so they pass through Kafka and OpenSearch, and expire with their
+ * Stores and reads how many messages of each product the collector refused. The counts are stored
+ * as messages of a pseudo-product, so they pass through Kafka and OpenSearch, and expire with their
  * day.
  */
 public final class RefusedCounts {
-  /** The id of the pseudo-product under which the counts are stored. */
+  /** The id of the pseudo-product under which the counts of refused messages are stored. */
   public static final String ID = "refused-requests";
 
   static final Product PRODUCT =

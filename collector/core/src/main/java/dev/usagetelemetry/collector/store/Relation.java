@@ -12,9 +12,8 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An SQL subquery or temporary table together with its connection, such as the messages of a day. A
- * relation carries its own definition, so no query depends on a view that another step must have
- * created.
+ * An SQL subquery or temporary table together with its connection. Unlike a named view, it needs no
+ * earlier step to create it before a query can use it.
  */
 public final class Relation {
 
@@ -31,7 +30,7 @@ public final class Relation {
     return new Relation(connection, "(" + query + ")");
   }
 
-  /** Creates a temporary table of BIGINT columns, which lives until the connection is closed. */
+  /** Copies the rows into a new temporary table of BIGINT columns. */
   public static Relation ofNumbers(Connection connection, List<String> columns, Stream<long[]> rows)
       throws SQLException {
     var table = UUID.randomUUID().toString();
@@ -67,8 +66,8 @@ public final class Relation {
   }
 
   /**
-   * Copies the rows into a temporary table, so that they are computed only once. The table lives
-   * until it is dropped or the connection is closed.
+   * Copies the rows into a temporary table, so that they are computed only once. It lasts until it
+   * is dropped or the connection is closed.
    */
   public Relation materialized() throws SQLException {
     var table = DuckDb.quoteIdentifier(UUID.randomUUID().toString());
@@ -78,14 +77,13 @@ public final class Relation {
     return new Relation(connection, table);
   }
 
-  /** Drops the temporary table of a {@link #materialized} relation, to free its memory. */
+  /** Drops the temporary table of a {@link #materialized} relation. */
   public void drop() throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.execute("DROP TABLE " + sql);
     }
   }
 
-  /** Computes SQL aggregates over all rows, and returns the single result row. */
   public List<@Nullable Object> aggregate(String aggregates) throws SQLException {
     return select(aggregates, "").get(0);
   }
@@ -111,7 +109,6 @@ public final class Relation {
     return DuckDb.columns(connection, sql).keySet();
   }
 
-  /** Returns the connection, for a caller that streams a result too large to hold in memory. */
   public Connection connection() {
     return connection;
   }

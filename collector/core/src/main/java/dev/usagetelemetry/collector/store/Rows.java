@@ -33,10 +33,8 @@ public final class Rows {
   private Rows() {}
 
   /**
-   * Visits the rows of a table in insertion order. It reads them in batches, so the table may have
-   * any size.
-   *
-   * @param condition an SQL filter for the rows in the range
+   * Visits the rows in {@code range} that meet the SQL {@code condition}, in insertion order. It
+   * reads them in batches, so the table may have any size.
    */
   static void visit(
       Connection connection,

@@ -14,9 +14,9 @@ import java.time.Instant;
 import java.util.Comparator;
 
 /**
- * A temporary folder that belongs to this process alone. Several processes may use the same data
- * folder, and in containers they may even have the same process id, so ownership is shown by a file
- * lock. A new process removes the folders whose lock is free.
+ * A temporary folder of one process. A file lock shows that it is in use, because processes in
+ * different containers may share the data folder and have the same process id. A new process
+ * removes the folders whose lock is free.
  */
 public final class Scratch {
 
@@ -25,7 +25,10 @@ public final class Scratch {
 
   private final Path folder;
 
-  /** Never read: the reference keeps the channel, and so the file lock, alive with this object. */
+  /**
+   * Never read, but it keeps the channel from being garbage collected, which would release the file
+   * lock.
+   */
   @SuppressWarnings("unused")
   private final FileChannel lock;
 
@@ -35,8 +38,8 @@ public final class Scratch {
   }
 
   /**
-   * Creates and locks a scratch folder in {@code others}, the parent of all processes' scratch
-   * folders, after removing those that are abandoned.
+   * Creates and locks a scratch folder in {@code others}, after removing the abandoned scratch
+   * folders of other processes there.
    */
   static synchronized Scratch among(Path others) throws IOException {
     Files.createDirectories(others);
@@ -51,11 +54,11 @@ public final class Scratch {
   }
 
   /**
-   * Creates a private scratch folder for a process that only reads the data, and removes it at
-   * exit. It is in the system's temporary folder, unless DuckDB's library cannot be loaded from
-   * there.
+   * Creates a scratch folder, removed at exit, for a process that only reads the data. It is
+   * normally in the system's temporary folder.
    *
-   * @param others the parent folder to use in that case
+   * @param others the parent folder to use if DuckDB's library cannot be loaded from the system's
+   * temporary folder
    */
   static Scratch forReader(Path others) {
     try {
@@ -85,7 +88,7 @@ public final class Scratch {
     try {
       remove(folder);
     } catch (IOException | UncheckedIOException stays) {
-      // Harmless: the files are temporary, and are cleaned up with the folder that contains them.
+      // Harmless: only temporary files are left behind.
     }
   }
 
@@ -121,7 +124,6 @@ public final class Scratch {
     }
   }
 
-  /** Removes a folder recursively. */
   public static void remove(Path folder) throws IOException {
     try (var files = Files.walk(folder)) {
       for (var file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Describes what a {@link Deletion} removes: whole messages, or fields of a product. */
+/** What a {@link Deletion} removes: whole messages, or fields of a product. */
 public sealed interface Selection {
   /** Returns the id of the selected product, or an empty string for all products. */
   String product();
 
   /**
-   * Returns strings of which each selected message contains at least one, for searching damaged
-   * files as plain text. The list is empty if whole days are selected.
+   * Returns strings for searching damaged files as plain text: each affected message contains at
+   * least one of them. The list is empty if messages are selected only by product or day.
    */
   List<String> searchStrings();
 
@@ -26,11 +26,14 @@ public sealed interface Selection {
 
   boolean concerns(LocalDate day);
 
-  /** Returns whether the selection includes the message or one of its fields. */
+  /**
+   * Returns whether the message, or one of its fields, is to be deleted. The message's day is not
+   * checked.
+   */
   boolean matches(StoredMessage message);
 
   /**
-   * Selects the messages that meet all conditions. An empty set matches every message.
+   * Selects the messages that meet all conditions. An empty set is no condition.
    *
    * @param product the product's id, or an empty string for all products
    */
@@ -59,8 +62,8 @@ public sealed interface Selection {
     }
 
     /**
-     * Returns whether a JSON body has one of the values in {@code field}. A substring search comes
-     * first, so that most bodies need no parsing.
+     * Returns whether the top-level {@code field} of a JSON body has one of the values. A substring
+     * search comes first, so that most bodies need no parsing.
      */
     private static boolean has(String body, String field, List<String> values) {
       return values.stream().anyMatch(body::contains)
@@ -68,8 +71,9 @@ public sealed interface Selection {
     }
 
     /**
-     * Returns the values to match, by the name of the message's field. A version also matches with
-     * a leading "v", because the page shows {@code v4.4.0} as {@code 4.4.0}.
+     * Returns the selected versions and receipts, by the name of the message's field. Each version
+     * is also listed with a leading "v" and "V", because the page shows {@code v4.4.0} as {@code
+     * 4.4.0}.
      */
     Map<String, List<String>> values() {
       var values = new TreeMap<String, List<String>>();
@@ -88,8 +92,8 @@ public sealed interface Selection {
   /** Selects fields of a product for permanent deletion, from all past and future days. */
   record Fields(String product, DeletedFields fields) implements Selection {
     /**
-     * The fields that cannot be deleted, because without them a message cannot be distinguished
-     * from others, or its counts mean nothing.
+     * The fields that cannot be deleted, because they distinguish messages or give meaning to their
+     * counts.
      */
     private static final List<String> NEEDED =
         List.of(
@@ -103,7 +107,10 @@ public sealed interface Selection {
             Precision.COARSE,
             MergedMessages.FINGERPRINTS);
 
-    /** Rejects required fields, and single entries of a map such as {@code components}. */
+    /**
+     * Rejects a deletion of a field that every message needs, or of a single entry of a map such as
+     * {@code components}.
+     */
     public Fields {
       for (var needed : NEEDED) {
         if (fields.cover(needed)) {

@@ -12,24 +12,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The extra columns that are stored for a message with a service label
+ * The extra columns of a message with a service label, which names the service that sent it
  * (contributing/decisions/0038).
  */
 public final class ServiceColumns {
   public static final String SERVICE = "_service";
 
   /**
-   * The column with the message's arrival time, in seconds since midnight. It distinguishes a pod
-   * that was replaced from a pod whose report is not due yet.
+   * The column with the arrival time of a message with a service label, in seconds since midnight
+   * UTC. It distinguishes a pod that was replaced from a pod whose report is not due yet.
    */
   public static final String ARRIVED = "_arrived";
 
   private ServiceColumns() {}
 
   /**
-   * Runs {@code reading} on temporary copies of the files that lack the service label and the
-   * arrival time. A view would not hide these columns, because a user's SQL can open the files
-   * behind it.
+   * Runs {@code reading} on the Parquet files, replacing each file that has service labels by a
+   * temporary copy without the labels and arrival times. A view would not hide these columns,
+   * because a user's SQL can open the files behind it.
    */
   public static <T> T hiddenFrom(
       Archive.Reading<T> reading, Map<String, List<Path>> files, Path scratch) throws SQLException {

@@ -6,9 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An SQL text with named placeholders, such as <code>SELECT * FROM ${messages}</code>. A value is
- * inserted as SQL, so the caller must quote any text that comes from outside. Instances are
- * immutable.
+ * An immutable SQL text with named placeholders, such as <code>SELECT * FROM ${messages}</code>.
+ * Values are inserted as SQL, so the caller must quote untrusted text.
  */
 public final class SqlTemplate {
 
@@ -51,7 +50,7 @@ public final class SqlTemplate {
         .replaceAll(placeholder -> Matcher.quoteReplacement(valueOf(placeholder.group(1))));
   }
 
-  /** Returns the text with its placeholders, for use in a cache key. */
+  /** Returns the template's text with its placeholders unfilled, for use in a cache key. */
   public String text() {
     return text;
   }

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Identifies a Parquet column: the values of one type that were sent under one field name. If a
- * file has the same name with two types, the second column gets a number, as in {@code tls#2}.
+ * Identifies a Parquet column by field and type. If a file has one field with two types, the second
+ * column gets a number, as in {@code tls#2}.
  *
- * @param sentAs the field's JSON path in a message, joined with dots
+ * @param sentAs the field's JSON path, joined with dots
  * @param type the DuckDB type
  */
 record StoredColumn(String sentAs, String type) {
@@ -40,8 +40,8 @@ record StoredColumn(String sentAs, String type) {
   }
 
   /**
-   * Returns a column name that is not in {@code taken}, numbered if necessary, and adds it to that
-   * set.
+   * Returns this column's name, with a suffix such as {@code #2} if it is in {@code taken}, and
+   * adds the result to that set.
    */
   String takeName(Set<String> taken) {
     var name = sentAs;

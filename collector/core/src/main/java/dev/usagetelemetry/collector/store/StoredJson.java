@@ -9,8 +9,7 @@ final class StoredJson {
 
   /**
    * A mapper that does not canonicalize keys. The ids of a cluster's members are JSON keys, and
-   * Jackson would keep each in a symbol table and copy that table for each message, which takes
-   * twenty times as long as parsing.
+   * copying Jackson's symbol table of them for each message takes twenty times as long as parsing.
    */
   private static final JsonMapper JSON =
       new JsonMapper(
@@ -20,11 +19,6 @@ final class StoredJson {
 
   private StoredJson() {}
 
-  /**
-   * Parses the body of a stored message.
-   *
-   * @throws JacksonException if the text is not a JSON object
-   */
   static ObjectNode parse(String body) {
     return JSON.readValue(body, ObjectNode.class);
   }

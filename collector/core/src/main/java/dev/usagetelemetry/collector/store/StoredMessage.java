@@ -4,10 +4,10 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * A validated message, as it is stored until its day is packed into Parquet.
+ * A validated message, as it is stored until its day is converted to Parquet.
  *
  * @param product the id of the product
- * @param node the key by which a day's messages are merged: the node's pseudonym, if it sent one
+ * @param node the node's pseudonym, or a made-up UUID if it sent none
  * @param body the known fields as compact JSON
  */
 public record StoredMessage(String product, UUID node, String body) {

@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Caches the results of queries over a product's Parquet files, in one JSON file for each day. A
- * cached result is used only while its query and its input files are unchanged. A cache file that
- * is missing, damaged or unwritable costs only time.
+ * result is used only while its query and its input files are unchanged. A missing or damaged cache
+ * file costs only time.
  */
 public final class Summaries {
 
@@ -43,7 +43,7 @@ public final class Summaries {
 
   /**
    * Records the size and modification time of the files before any query reads them, so that a
-   * later change always invalidates the cached results.
+   * later change invalidates the cached results.
    */
   public Summaries(DataFolder data, String product, NavigableMap<LocalDate, Path> files) {
     this.data = data;
@@ -57,7 +57,7 @@ public final class Summaries {
   }
 
   /**
-   * Identifies a cached result over the days {@code from} to {@code to}. The result is stored in
+   * Identifies a cached result over the days {@code from} to {@code to}, inclusive. It is stored in
    * the cache file of {@code from}, and so expires with that day.
    *
    * @param query a digest that changes whenever the same files could yield other rows
@@ -75,8 +75,8 @@ public final class Summaries {
   }
 
   /**
-   * Caches rows in memory until {@link #save}, replacing earlier rows of the same type and first
-   * day.
+   * Caches rows in memory, replacing those with the same {@code type} and {@code from} in their
+   * key. {@link #save} writes them to disk.
    */
   public <T> void put(Key<T> key, List<T> rows) {
     var text = JSON.writeValueAsString(rows);
@@ -88,8 +88,8 @@ public final class Summaries {
   }
 
   /**
-   * Returns a digest of the query, its input files and the result rows. Including the rows ensures
-   * that a damaged cache file cannot change a figure.
+   * Returns a digest of the query, its input files and the result rows. The rows are included to
+   * detect a damaged cache file.
    */
   private String digest(Key<?> key, String rows) {
     var read =
@@ -111,8 +111,8 @@ public final class Summaries {
   }
 
   /**
-   * Writes the changed cache files of the days that have a permanent Parquet file, unless the data
-   * folder is read-only. A failure is only logged.
+   * Writes the new cached results to disk if possible, for the days that were read from a permanent
+   * Parquet file. A failure is only logged.
    */
   public void save() {
     if (data.isReadOnly()) {
@@ -133,8 +133,8 @@ public final class Summaries {
     var incomplete = data.scratch().resolve("summary.json");
     Files.write(incomplete, JSON.writeValueAsBytes(days.get(day)));
     try {
-      // Write the cache only as the owner of the data. The collector must remove the file when its
-      // day expires, and could not if root had written it.
+      // Keep the cache file only if this process runs as the owner of the data. If root had written
+      // it, the collector could not remove it when its day expires.
       if (Files.getOwner(incomplete).equals(Files.getOwner(data.packedDay(product, day)))) {
         var file = data.summary(product, day);
         Files.createDirectories(requireNonNull(file.getParent()));

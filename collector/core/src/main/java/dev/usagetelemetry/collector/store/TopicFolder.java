@@ -17,7 +17,6 @@ import java.util.TreeMap;
  */
 public final class TopicFolder implements TopicStore {
 
-  /** The prefix of a line of {@link #deletions} that describes a deleted field. */
   private static final String FIELD = "field ";
 
   private static final String MESSAGES = "messages ";
@@ -125,8 +124,8 @@ public final class TopicFolder implements TopicStore {
   }
 
   /**
-   * Returns a line for each deleted field, followed by a line for each deletion of messages, latest
-   * first.
+   * Returns a line for each deleted field, and then the lines for deleted messages, with the latest
+   * deletion first.
    */
   @Override
   public List<String> deletions() throws IOException {
@@ -138,8 +137,8 @@ public final class TopicFolder implements TopicStore {
   }
 
   /**
-   * Adds another store's deletions to this folder's lists, so that they apply to messages read from
-   * now on. Data already in the folder stays, because somebody may have restored a backup to undo a
+   * Records another store's deletions in this folder, so that they apply to messages read from now
+   * on. Data already in the folder stays, because somebody may have restored a backup to undo a
    * deletion.
    */
   @Override
@@ -147,7 +146,8 @@ public final class TopicFolder implements TopicStore {
     try {
       DeletedMessages.addLines(data, after(MESSAGES, deletions));
       DeletedFieldsFile.addLines(data, after(FIELD, deletions));
-      // Close the day's file, because the list of deleted fields is read only when it is opened.
+      // Close the day's DuckDB file, because the writer reads the list of deleted fields only when
+      // it opens a file.
       writer.close();
     } catch (IOException failure) {
       throw retryable(failure);

@@ -5,7 +5,7 @@ package dev.usagetelemetry.collector.store;
  *
  * @param oldest the offset of the oldest message that each partition still has
  * @param end the offset that the next message of each partition will get
- * @param group the consumer group's offsets, only for partitions that may have been restored to an
- *     earlier state since the store last compared its own offsets with them
+ * @param group the consumer group's offsets, but only those that differ from what the reader last
+ * saw, as after Kafka was restored from a snapshot
  */
 public record TopicOffsets(TopicPosition oldest, TopicPosition end, TopicPosition group) {}

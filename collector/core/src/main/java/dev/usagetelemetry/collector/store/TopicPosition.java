@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
 
 /**
- * How far a data folder has read a Kafka topic: the offset of the next message in each partition.
+ * A position in a Kafka topic: the offset of the next message to read in each partition.
  *
- * <p>A day's DuckDB file stores its offsets in the same transaction as its messages. When it is
- * converted to Parquet, they move to {@code topic-position.txt}. So a backup of the folder has
- * offsets that fit its messages, and a lost day is read again.
+ * <p>A day's DuckDB file stores its position in the same transaction as its messages. When it is
+ * converted to Parquet, the position moves to {@code topic-position.txt}. So a backup has offsets
+ * that fit its messages, and a lost day is read again.
  *
  * @param next the offsets, by the name from {@link #partition}
  */
@@ -33,8 +33,8 @@ public record TopicPosition(Map<String, Long> next) {
   private static final Pattern ENTRY = Pattern.compile("([^\\s=]+)=(\\d{1,18})");
 
   /**
-   * Returns the name of a partition. It uses the topic's id, which distinguishes a recreated topic
-   * from an earlier topic of the same name.
+   * Returns a partition's name. The topic's id in it distinguishes a recreated topic from an
+   * earlier one of the same name.
    */
   public static String partition(String topicId, int number) {
     return topicId + "/" + number;
@@ -46,12 +46,15 @@ public record TopicPosition(Map<String, Long> next) {
         && next.keySet().stream().noneMatch(name -> name.startsWith(topicId + "/"));
   }
 
-  /** Returns whether the message at this partition and offset has already been read. */
+  /**
+   * Returns whether {@code offset} lies before this position in the partition, so that its message
+   * has been read.
+   */
   boolean isPast(String partition, long offset) {
     return offset < next.getOrDefault(partition, 0L);
   }
 
-  /** Merges two positions, taking the higher offset for each partition. */
+  /** Returns a position with the higher of the two offsets for each partition. */
   TopicPosition with(TopicPosition other) {
     var all = new TreeMap<>(next);
     other.next().forEach((partition, offset) -> all.merge(partition, offset, Math::max));
@@ -97,20 +100,20 @@ public record TopicPosition(Map<String, Long> next) {
     return new TopicPosition(next);
   }
 
-  /** Reads the Kafka offsets up to which messages have been packed into Parquet files. */
+  /** Reads the Kafka offsets up to which messages have been converted to Parquet files. */
   static TopicPosition ofPackedDays(DataFolder data) throws IOException {
     return of(DataFolder.lines(data.topicPosition()), data.topicPosition());
   }
 
   /**
-   * Merges this position into {@code topic-position.txt}, so that it survives the removal of the
-   * day's DuckDB file.
+   * Raises the offsets in {@code topic-position.txt} to at least this position's, so that they do
+   * not depend on a day's DuckDB file.
    */
   void mergeIntoPackedDays(DataFolder data) throws IOException {
     updatePackedDays(data, before -> before.with(this));
   }
 
-  /** Lowers the offsets in {@code topic-position.txt} that are higher than this position's. */
+  /** Lowers the offsets in {@code topic-position.txt} to at most this position's. */
   void limitPackedDays(DataFolder data) throws IOException {
     updatePackedDays(data, before -> before.atMost(this));
   }

@@ -5,15 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A destination for the messages that are read from a Kafka topic. It is idempotent: a message that
- * is stored twice counts once.
- */
+/** A destination for the messages of a Kafka topic. A message that is stored twice counts once. */
 public interface TopicStore extends AutoCloseable {
 
   /**
-   * Stores messages. When the call returns, all are durable. If it throws, some may have been
-   * stored.
+   * Stores messages durably. If it throws, some may have been stored.
    *
    * @param records the messages, in offset order within each partition
    * @throws NotStored if a retry may succeed
@@ -23,7 +19,7 @@ public interface TopicStore extends AutoCloseable {
 
   /**
    * Returns whether this store keeps its own Kafka offsets, as a data folder does. Such a store
-   * must read all partitions, whereas other stores may share the topic among several consumers.
+   * must read all partitions itself.
    */
   default boolean hasOwnPosition() {
     return false;
@@ -48,22 +44,22 @@ public interface TopicStore extends AutoCloseable {
   }
 
   /**
-   * Advances the store's Kafka offsets to {@code position}, because it will never get the messages
-   * before it. The default does nothing.
+   * Advances the store's own Kafka offsets, if it keeps any, to at least {@code position}, because
+   * it will never get the messages before it.
    */
   default void skipTo(TopicPosition position) throws NotStored {}
 
   /**
-   * Returns this store's deletions as lines of text, most important first, so that a replacement
-   * store can {@link #inherit} them.
+   * Returns the records of what was deleted from this store, as lines of text with the most
+   * important first, so that a replacement store can {@link #inherit} them.
    */
   default List<String> deletions() throws IOException {
     return List.of();
   }
 
   /**
-   * Takes over the {@link #deletions} of the store that this store replaces. Call it before the
-   * topic is read again.
+   * Takes over the {@link #deletions} of the store that this store replaces, so that deleted data
+   * is not stored again. Call it before the topic is replayed.
    */
   default void inherit(List<String> deletions) throws NotStored {}
 

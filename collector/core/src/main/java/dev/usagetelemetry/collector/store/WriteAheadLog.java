@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Repairs DuckDB's write-ahead log. After a short file header, each entry of the log has 8 bytes
- * for the length, 8 bytes for the checksum, and then the content.
+ * Repairs DuckDB's write-ahead log. After a short file header, each entry has an 8-byte length, an
+ * 8-byte checksum, and the content.
  */
 final class WriteAheadLog {
 
