@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** The known vulnerabilities of products, components and libraries. */
 public final class Advisories {
 
-  /** The instance for a collector that was given no advisories. */
   public static final Advisories NONE = new Advisories(Map.of(), List.of(), Set.of());
 
   /**
@@ -63,8 +62,8 @@ public final class Advisories {
   }
 
   /**
-   * Fails if a source is empty now but was not in {@code before}. A source may start out empty, but
-   * losing all records most likely means a failed download.
+   * Fails if a source is empty now but was not in {@code before}, which most likely means a failed
+   * download.
    */
   public void requireNoneEmptiedSince(Advisories before) throws IOException {
     for (var source : emptySources) {
@@ -74,14 +73,13 @@ public final class Advisories {
     }
   }
 
-  /** Returns whether any source of advisories was given, even an empty source. */
   public boolean areGiven() {
     return !ages.isEmpty() || !emptySources.isEmpty();
   }
 
   /**
-   * Returns the oldest downloaded source of advisories with its date, or the oldest other source if
-   * none is a download. It is empty if no source has a date.
+   * Returns the oldest downloaded source of advisories, or else the oldest other source, or empty
+   * if no source has a date.
    */
   public Optional<AsOf> asOf() {
     return AsOf.oldest(ages);
@@ -96,8 +94,8 @@ public final class Advisories {
   }
 
   /**
-   * Returns the version ranges of a product for which the advisories are incomplete, so that these
-   * versions cannot count as unaffected. The oldest range comes first.
+   * Returns a product's version ranges, oldest first, that cannot count as unaffected because the
+   * advisories are incomplete.
    */
   public List<VersionRange> unclear(String product) {
     var known = byProduct.get(product);

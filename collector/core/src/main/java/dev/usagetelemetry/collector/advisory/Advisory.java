@@ -32,7 +32,6 @@ public record Advisory(
     Set<String> otherVersions,
     List<VersionRange> unclear) {
 
-  /** Orders advisories by publication date, newest first, and those without a date last. */
   public static final Comparator<Advisory> LATEST_FIRST =
       Comparator.comparing(
           (Advisory each) -> each.published == null ? LocalDate.MIN : each.published,
@@ -53,8 +52,8 @@ public record Advisory(
   }
 
   /**
-   * Returns a copy with the aliases and packages that the same vulnerability has in another
-   * product. The affected versions remain those of this product.
+   * Returns a copy to which the aliases and packages of {@code other} are added. That is the same
+   * vulnerability in another product, so its affected versions are not added.
    */
   Advisory withNamesOf(Advisory other) {
     return new Advisory(
@@ -70,12 +69,10 @@ public record Advisory(
         unclear);
   }
 
-  /** Returns whether it is known for every version whether this advisory affects it. */
   public boolean isComplete() {
     return unclear.isEmpty();
   }
 
-  /** Returns the versions that fix this vulnerability, oldest first. */
   public List<PlacedVersion> fixes() {
     return ranges.stream()
         .flatMap(range -> Stream.ofNullable(range.end()))

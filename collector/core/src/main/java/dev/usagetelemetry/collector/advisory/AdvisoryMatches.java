@@ -17,9 +17,7 @@ public final class AdvisoryMatches {
   private final Map<Severity, BitSet> affected = new EnumMap<>(Severity.class);
   private final BitSet certain;
 
-  /**
-   * Matches the product's advisories against {@code versions}, which are spelled as in messages.
-   */
+  /** Matches the product's advisories against the versions that servers have reported. */
   public AdvisoryMatches(Advisories advisories, String product, Collection<String> versions) {
     index = new VersionIndex(versions);
     certain = index.placed();
@@ -34,20 +32,17 @@ public final class AdvisoryMatches {
     }
   }
 
-  /** Returns the advisories that affect any of the versions, most severe first. */
+  /** Returns the advisories that affect any version given to the constructor, most severe first. */
   public List<Advisory> advisories() {
     return List.copyOf(affecting);
   }
 
-  /** Returns those of the versions that the advisory affects. */
+  /** Returns the versions, among those given to the constructor, that the advisory affects. */
   public Stream<String> affectedBy(Advisory advisory) {
     return index.affectedBy(advisory).stream().mapToObj(index::version);
   }
 
-  /**
-   * Returns the highest severity among the advisories that affect a version, or empty if none is
-   * known to affect it.
-   */
+  /** Returns the highest severity known to affect a version, or empty if there is none. */
   public Optional<Severity> worst(String version) {
     return affected.entrySet().stream()
         .filter(each -> each.getValue().get(index.position(version)))
@@ -56,8 +51,7 @@ public final class AdvisoryMatches {
   }
 
   /**
-   * Returns whether a version is affected, unaffected or unknown. The version must be among those
-   * given to the constructor.
+   * Returns whether a version that was given to the constructor is affected, unaffected or unknown.
    */
   public AffectedStatus verdict(String version) {
     if (certain.get(index.position(version))) {

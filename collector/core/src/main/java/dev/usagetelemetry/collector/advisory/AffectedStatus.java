@@ -14,7 +14,6 @@ public enum AffectedStatus {
    */
   UNKNOWN;
 
-  /** Returns the lowercase name, which is used both in JSON and in text for people. */
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -28,10 +27,6 @@ public enum AffectedStatus {
     };
   }
 
-  /**
-   * Combines the results for two parts of a node: the node is affected if either part is, and
-   * unaffected only if both are.
-   */
   public AffectedStatus and(AffectedStatus other) {
     return this == UNAFFECTED || other == AFFECTED ? other : this;
   }

@@ -57,7 +57,6 @@ final class Aliases {
     return groups;
   }
 
-  /** Returns all ids and aliases in a group of records, with the best-known id first. */
   static List<String> ids(List<OsvRecord> group) {
     return group.stream().flatMap(Aliases::names).distinct().sorted(BEST_KNOWN_FIRST).toList();
   }

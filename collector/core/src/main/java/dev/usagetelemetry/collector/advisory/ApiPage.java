@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One page of a response from OSV's API, as saved in a file.
+ * One saved page of a response from OSV's API.
  *
  * @param name the file's name
- * @param packages the packages that all records of the page have in common, which include the
- *     package that was queried
+ * @param packages the packages common to all its records, which include the queried package
  */
 record ApiPage(String name, Set<OsvPackage> packages, boolean isLast) {
 
@@ -23,8 +22,8 @@ record ApiPage(String name, Set<OsvPackage> packages, boolean isLast) {
   }
 
   /**
-   * Returns the saved pages of those OSV API queries whose last page is not in {@code pages}. Such
-   * a query may lack records.
+   * Returns the pages of OSV API responses that announce a next page, but share no package with any
+   * last page. Their queries may lack records.
    */
   static Set<ApiPage> unfinished(List<ApiPage> pages) {
     var finished =

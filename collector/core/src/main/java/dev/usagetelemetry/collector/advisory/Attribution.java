@@ -24,9 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Attribution {
 
   /**
-   * A source with records for at least this many Maven packages counts as an export of the whole
-   * ecosystem. OSV's export of February 2025 names 2,426, and no vendor's own records come near
-   * this number.
+   * A source with at least this many Maven packages counts as an export of all Maven advisories.
+   * OSV's export of February 2025 has 2,426, far more than any vendor.
    */
   private static final int MIN_PACKAGES_OF_EXPORT = 1_000;
 
@@ -42,10 +41,10 @@ final class Attribution {
   }
 
   /**
-   * The records of all sources, assigned to their products.
+   * The OSV records of all sources, assigned to their products.
    *
    * @param byProduct the records by the id of their product, component or library. An id is missing
-   *     if no record is about it, no empty list was given for it, and no full export covers it
+   * if no source covers it
    * @param empty the sources without any record
    */
   record Result(Map<String, ProductRecords> byProduct, List<AsOf> ages, Set<Path> empty) {}
@@ -68,9 +67,9 @@ final class Attribution {
   }
 
   /**
-   * Returns whether a source looks like a download, which goes stale, rather than records that the
-   * user maintains. It does if it has a response of OSV's API, or a record about other software
-   * than the user's own products or the one named for the source.
+   * Guesses whether a source of advisories is a download, which goes stale, rather than records
+   * that the user maintains. The signs are a response of OSV's API, or a record about somebody
+   * else's software.
    */
   private boolean isDownload(OsvFiles.Contents contents) {
     var id = idOf(contents.source());
@@ -142,8 +141,8 @@ final class Attribution {
   }
 
   /**
-   * Returns whether a source is an export of all Maven advisories. Saved responses of OSV's API
-   * never are, because they cover only the queried packages, however many those are.
+   * Returns whether a source is an export of all Maven advisories. Responses of OSV's API never
+   * are, because they cover only the queried packages.
    */
   private static boolean isMavenExport(OsvFiles.Contents contents) {
     var named =
@@ -195,8 +194,8 @@ final class Attribution {
     var all = records.stream().flatMap(each -> each.packages().stream()).collect(toSet());
     var taken = GivenPackages.of(id, products.nameOf(id), all, packages, warnings);
     if (taken.isEmpty() && !all.isEmpty()) {
-      // No record is about this product, as with a wrong file or an export that lacks it. That must
-      // not make the product count as unaffected.
+      // No record is about this product, as with a wrong file. The product must not count as
+      // unaffected because of that.
       recordsOf(id).markIncomplete();
     }
     taken.forEach(recordsOf(id)::own);
@@ -204,8 +203,8 @@ final class Attribution {
   }
 
   /**
-   * Marks the advisories of every product that a source is for as incomplete, because the records
-   * that the source has lost could be about any of them.
+   * Notes that advisories may be missing because a source has lost records. This concerns the
+   * product named for the source, or else all products.
    */
   private void markIncomplete(Advisories.Source source) {
     var id = idOf(source);
@@ -217,8 +216,9 @@ final class Attribution {
   }
 
   /**
-   * Marks the advisories of the products of an unfinished API query as incomplete. If the page does
-   * not reveal the queried package, that means all products.
+   * Notes that advisories may be missing because an OSV API response lacks later pages. This
+   * concerns the product {@code id}, or else the owners of the page's packages, or all products if
+   * the page names none.
    */
   private void markIncomplete(ApiPage page, @Nullable String id) {
     if (id != null) {

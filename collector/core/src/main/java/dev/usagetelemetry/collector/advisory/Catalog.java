@@ -41,18 +41,14 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
         Advisories.in(sources, products, now, warnings));
   }
 
-  /**
-   * Returns what the version lists know about a version or its release line, labeled with {@code
-   * version} as given.
-   */
   public Release release(String product, String version) {
     return versions == null ? Release.unlisted(version) : versions.about(product, version);
   }
 
   /**
-   * Returns whether a part (a product, component or library) without support dates makes its node's
-   * support unknown. That is false only if the part's makers publish no end-of-support dates, and
-   * the user has listed none either.
+   * Returns whether a product, component or library makes its node's support unknown if its own
+   * support is unknown. Software whose makers publish no end-of-support dates does not, unless a
+   * version list has dates for it.
    */
   public boolean needsDates(String part) {
     return !UndatedParts.contains(Library.shortId(part))
@@ -60,9 +56,9 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * Returns the combined support of a node's product, components and libraries on a day. It is
-   * ended if any of them has ended. Otherwise it is unknown if one that {@link #needsDates needs
-   * dates} lacks them, or if none has dates.
+   * Returns the combined support of a node's product, components and libraries on a day: ended if
+   * any has ended, and supported only if all are. Parts for which {@link #needsDates} is false are
+   * ignored, and the result is unknown if none remains.
    */
   public Support supportOf(List<RunningVersion> parts, LocalDate day) {
     return parts.stream()
@@ -73,17 +69,14 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * Returns the date of the oldest downloaded list of versions, or of the user's oldest list if
-   * none is a download. The result is empty if no list was given.
+   * Returns the oldest downloaded version list, or else the user's oldest list, or empty if no list
+   * was given.
    */
   public Optional<AsOf> supportAsOf() {
     return Optional.ofNullable(versions).flatMap(ReleasedVersions::asOf);
   }
 
-  /**
-   * Warns if the downloaded advisories or version lists are stale, and names the file to download
-   * again.
-   */
+  /** Warns if the oldest download of advisories, or of version lists, is stale. */
   public void reportStale(LocalDate today, Consumer<String> warnings) {
     Stream.concat(advisories.asOf().stream(), supportAsOf().stream())
         .filter(asOf -> asOf.isStale(today))
@@ -92,17 +85,14 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
   }
 
   /**
-   * Returns the advisories and the support status on a day for a node's product, components and
-   * libraries, which {@code parts} lists in that order.
+   * Returns the advisories and the support status of a node on a day.
+   *
+   * @param parts the product, followed by its components and libraries
    */
   public NodeRisk riskOf(List<RunningVersion> parts, LocalDate day) {
     return new NodeRisk(parts.stream().map(part -> riskOf(part, day)).toList());
   }
 
-  /**
-   * Returns the advisories and the support status of one product, component or library version on a
-   * day.
-   */
   public NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
     var findings = new AdvisoryMatches(advisories, part.id(), List.of(part.version()));
     var release = release(part.id(), part.version());

@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Picks a product's own packages from the OSV records that the user gave for it. Those records may
- * also list a library that embeds the product, or Debian's package of it, whose version numbers
- * mean something else.
+ * Picks a product's own packages from the OSV records given for it. Other packages there, such as
+ * Debian's build of the product, have version numbers that mean something else.
  */
 final class GivenPackages {
 
@@ -28,9 +27,8 @@ final class GivenPackages {
   private GivenPackages() {}
 
   /**
-   * Returns the packages among {@code all} that count as the product: those that its schema names,
-   * those named like the product itself, and entries without a package name. If the schema names
-   * none, they are guessed from the product's id and name.
+   * Returns the packages among {@code all} whose affected versions count for the product. If the
+   * product's schema names no package, they are guessed from its id and name.
    */
   static Set<OsvPackage> of(
       String id, String name, Set<OsvPackage> all, Packages packages, Consumer<String> warnings)
@@ -46,8 +44,7 @@ final class GivenPackages {
     }
     var names = List.of(words(id), words(name));
     var isGuessed = own.isEmpty() && !packages.areNamedBy(id);
-    // Also match by name, because authors of records sometimes give the product's name as the
-    // package.
+    // Also match by name, because records sometimes give the product's name as the package.
     own.addAll(
         isGuessed
             ? likeliest(upstream, names)
@@ -74,9 +71,8 @@ final class GivenPackages {
   }
 
   /**
-   * Guesses the packages of a product whose schema names none. It takes the Maven groups that have
-   * the product's name as a segment or at the start of an artifact, or else those that contain the
-   * name's words, or else all groups if there are few.
+   * Guesses the packages of a product whose schema names none: those of the Maven groups in which a
+   * package resembles the product's name, or else all packages if there are few groups.
    */
   private static Set<OsvPackage> likeliest(Set<OsvPackage> all, List<String> names) {
     var alike =
@@ -107,8 +103,8 @@ final class GivenPackages {
   }
 
   /**
-   * Returns a name as lowercase words with a space before and after each, so that {@code contains}
-   * matches only whole words.
+   * Returns a name as lowercase words surrounded by spaces, so that {@code contains} matches only
+   * whole words.
    */
   private static String words(String name) {
     return " " + name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]+", " ").strip() + " ";

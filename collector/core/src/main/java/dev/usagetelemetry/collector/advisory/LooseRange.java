@@ -29,8 +29,8 @@ final class LooseRange {
   private LooseRange() {}
 
   /**
-   * Reads the events of an OSV range. They cannot be sorted by version, so the nth start is paired
-   * with the nth end.
+   * Reads an OSV range whose events cannot be sorted by version, by pairing the nth start with the
+   * nth end.
    */
   static OsvRange.Read read(JsonNode events) {
     var starts = new ArrayList<Bound>();

@@ -7,17 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The advisories and the support status of the software on one node. If any of it could not be
- * checked, the node never counts as unaffected.
+ * The advisories and the support status of the software on one node.
  *
  * @param parts the node's product, followed by its components and libraries
  */
 public record NodeRisk(List<Part> parts) {
 
   /**
-   * The advisories and the support status of one product, component or library on the node.
-   *
-   * @param advisories the advisories that affect its version, most severe first
+   * The advisories that affect one product, component or library on the node, most severe first,
+   * and its support status.
    */
   public record Part(
       RunningVersion running,
@@ -31,8 +29,8 @@ public record NodeRisk(List<Part> parts) {
   }
 
   /**
-   * Returns the advisories of the node's product, components and libraries, most severe first. One
-   * that affects several of them appears once, with all their packages.
+   * Returns the advisories of all software on the node, most severe first. Each appears once, with
+   * all affected packages.
    */
   public List<Advisory> advisories() {
     var byId = new LinkedHashMap<String, Advisory>();

@@ -27,8 +27,8 @@ final class OpenRanges {
   private final @Nullable PlacedVersion newestOfAll;
 
   /**
-   * Finds the newest major version of each package in all OSV entries of a product. It uses only
-   * Maven entries, because only those list every release of their package.
+   * Finds the newest major version of each package. It uses only Maven entries, because only those
+   * list every release.
    */
   OpenRanges(List<Affected> all) {
     for (var entry : all) {
@@ -43,9 +43,9 @@ final class OpenRanges {
   }
 
   /**
-   * Returns the product's versions that the entries of one record affect, with open ranges
-   * narrowed. An entry that lists no releases does not show when its package first appeared, so the
-   * versions cut from its start count as unclear.
+   * Returns the versions that one OSV record affects, after narrowing each range without a start or
+   * an end to the major versions in which its package exists. Versions cut from a range's start
+   * count as unclear if the entry lists no releases.
    */
   OsvRange.Read closed(List<Affected> entries) {
     var fixes = new TreeMap<PlacedVersion, OsvPackage>();
@@ -71,8 +71,9 @@ final class OpenRanges {
   }
 
   /**
-   * Starts a range "from 0" at the package's own first major version, if another package has the
-   * fix in an earlier major version of which this package lists no release.
+   * Gives a range without a start the package's own first major version as its start, if another
+   * package of the product was fixed in an earlier major version. Otherwise returns the range
+   * unchanged.
    */
   private static VersionRange withStart(
       VersionRange range, Affected entry, Map.@Nullable Entry<PlacedVersion, OsvPackage> firstFix) {
@@ -91,8 +92,8 @@ final class OpenRanges {
   }
 
   /**
-   * Ends a "never fixed" range at the package's last listed release, if another package of the
-   * product has releases in a later major version.
+   * Ends a range without a fix at its package's last listed release, if the package was
+   * discontinued: another package of the product has a later major version.
    */
   private VersionRange withEnd(VersionRange range, Affected entry) {
     var last = entry.lastListed();

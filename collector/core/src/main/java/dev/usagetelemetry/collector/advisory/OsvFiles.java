@@ -34,11 +34,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the OSV records in a file, in a zip, or in a folder tree. A file may hold one record,
- * several records in sequence or in an array, or a response of OSV's API.
- *
- * <p>In an export, a broken record is skipped and the others still count. Any other broken file
- * fails the whole read.
+ * Reads the OSV records in a file, a zip or a folder tree. A file may hold one record, several
+ * records in sequence or in an array, or a response of OSV's API. A broken file fails the whole
+ * read, unless it looks like a single record of a database export.
  */
 final class OsvFiles {
 
@@ -69,11 +67,11 @@ final class OsvFiles {
   private static final Pattern HIDDEN = Pattern.compile("(^|/)\\.[^./]");
 
   /**
-   * The records that were read from one source.
+   * The OSV records read from one source.
    *
-   * @param written the latest modification day of its files; null for an empty folder, which may
-   *     result from a failed download. Only an explicit empty list means "no advisories"
-   * @param downloads the date of each zip and each API response in the source
+   * @param written the latest modification day of its files; null for an empty folder, which may be
+   * a failed download and so does not mean "no advisories"
+   * @param downloads the date of each zip and each API response
    * @param isWhole false if a file that may hold records could not be read
    */
   record Contents(
@@ -85,9 +83,9 @@ final class OsvFiles {
       boolean isWhole) {
 
     /**
-     * Returns how current the source is: the date of its oldest download, or else of its newest
-     * record, or else of its files. Downloads come first, so that a record added by the user does
-     * not make an old export look fresh.
+     * Returns the date of a source of advisories: that of its oldest download, or else of its
+     * newest record, or else of its files. Downloads come first, so that a record added by the user
+     * does not make an old export look fresh.
      */
     Optional<LocalDate> day(Instant now) {
       return downloads.stream()
@@ -117,8 +115,7 @@ final class OsvFiles {
   }
 
   /**
-   * Reads all records of a source. An empty folder or an empty list is no error, and has no
-   * records.
+   * Reads all records of a source. An empty folder or list is no error.
    *
    * @throws IOException with one line that names the file and the cause
    */
@@ -145,8 +142,8 @@ final class OsvFiles {
   }
 
   /**
-   * Returns the latest modification day in the records, ignoring future dates. It shows an export's
-   * real age, whereas a copy of an old export has a new file time.
+   * Returns the day of the latest modification in the records, ignoring times a day or more ahead.
+   * It shows an export's real age, whereas a copied file has a new file time.
    */
   private static Optional<LocalDate> newest(List<OsvRecord> records, Instant now) {
     return records.stream()
@@ -157,8 +154,8 @@ final class OsvFiles {
   }
 
   private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
-    // Among API responses, a broken file may hold all records of a package, so it is an error
-    // rather than a warning.
+    // A broken file is an error if no record was read at all, or if the source has API responses,
+    // where one file may hold all records of a package.
     if (!broken.isEmpty() && (records.isEmpty() || !pages.isEmpty())) {
       throw new IOException(broken.get(0));
     } else if (records.isEmpty() && (hasOtherFiles || !skipped.isEmpty())) {
@@ -199,11 +196,14 @@ final class OsvFiles {
     }
   }
 
-  /** Returns whether a file has a JSON extension. Other files are noted for later warnings. */
+  /**
+   * Returns whether a file is to be read, which requires the extension .json or .jsonl. Other files
+   * are noted for later warnings or errors.
+   */
   private boolean takes(String name) {
     var isJson = endsWith(name, ".json", ".jsonl");
-    // A product's own advisory repository may have only a README or the like before its first
-    // advisory. An export is never empty, so such files are not expected there.
+    // A README or the like is expected in a product's own advisory repository, which may have no
+    // advisory yet. A database export is never empty.
     var isExpected = source.product() != null && ABOUT_A_REPOSITORY.matcher(name).find();
     hasOtherFiles |= !isJson && !isExpected;
     if (endsWith(name, ".yaml", ".yml", ".zip", ".gz", ".tgz")) {
@@ -259,10 +259,7 @@ final class OsvFiles {
     broken.add(fault);
   }
 
-  /**
-   * Parses the text and adds its records. Returns what is wrong with the text, if anything, as a
-   * phrase to append to the file's name.
-   */
+  /** Adds the records in a text. Returns any error as a phrase to append to the file's name. */
   private Optional<String> parse(String name, String text) throws IOException {
     try (var json = MAPPER.createParser(text)) {
       if (json.nextToken() == null) {

@@ -23,16 +23,16 @@ record OsvPackage(String ecosystem, String name, String purl) {
   }
 
   /**
-   * Returns whether the package uses the product's own version numbers. A Linux distribution's
-   * package or another language's package has different numbers.
+   * Returns whether the package uses the product's own version numbers, which a Linux
+   * distribution's package, for example, does not.
    */
   boolean hasUpstreamVersions() {
     return UPSTREAM.contains(type());
   }
 
   /**
-   * Returns the package's URLs (purls) in lowercase and without a version: the URL that the record
-   * states, and the URL derived from its name.
+   * Returns the package URLs (purls) that the record states or its name implies, in lowercase and
+   * without a version.
    */
   List<String> urls() {
     var type = type().isEmpty() ? (name.contains(":") ? "maven" : "generic") : type();
@@ -44,7 +44,6 @@ record OsvPackage(String ecosystem, String name, String purl) {
         .toList();
   }
 
-  /** Returns the ecosystem in lowercase, without the repository that may follow "Maven:". */
   private String type() {
     return ecosystem.split(":", 2)[0].toLowerCase(Locale.ROOT);
   }

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class OsvRange {
 
-  /** Matches version numbers followed by any suffix, such as {@code 9.0.35-3.57.3}. */
+  /** Matches two to six version numbers followed by a suffix, such as {@code 9.0.35-3.57.3}. */
   private static final Pattern SUFFIXED =
       Pattern.compile(
           "v?(\\d{1,9}(?:\\.\\d{1,9}){1,5})(?=[-+_~]|\\.(?![xX]$)[A-Za-z])([\\w.+~-]{1,64})");
@@ -33,8 +33,8 @@ final class OsvRange {
   private record Event(PlacedVersion version, @Nullable Kind kind) {}
 
   /**
-   * Sorts events by version. At the same version, "last_affected" comes after "introduced", so that
-   * this version counts as affected.
+   * Sorts events by version. "last_affected" comes after an "introduced" at the same version, so
+   * that this version is affected.
    */
   private static final Comparator<Event> ORDER =
       Comparator.comparing(Event::version)
@@ -81,8 +81,8 @@ final class OsvRange {
     }
     var written = List.copyOf(events);
     events.sort(ORDER);
-    // OSV allows events in any order, so normally the sorted order counts. The written order is
-    // used only if it alone pairs starts with ends, and has a pair that ends before it starts.
+    // OSV allows events in any order, so they are normally sorted by version. The written order is
+    // used only if it reveals an author's mistake: a range that ends before it starts.
     if (limits.isEmpty() && !alternate(events) && alternate(written) && hasReversedPair(written)) {
       return pairwise(written);
     }
@@ -95,8 +95,8 @@ final class OsvRange {
   }
 
   /**
-   * Returns the index at which the first "introduced" event is expected. It is 1 if the range
-   * starts at version 0, because that start is not stored as an event.
+   * Returns the expected index of the first "introduced" event: 0, or 1 after a start at version 0,
+   * which is not stored as an event.
    */
   private int firstBeginning() {
     return beginsAtZero ? 1 : 0;
@@ -108,9 +108,9 @@ final class OsvRange {
   }
 
   /**
-   * Pairs starts and ends in their written order. A pair that ends before it starts is an author's
-   * mistake, for which OSV's algorithm would mark every later version as affected. Here, only the
-   * versions between its bounds become unclear.
+   * Pairs the starts and ends of ranges in their written order. If a pair ends before it starts,
+   * only the versions between its bounds become unclear, whereas OSV's algorithm would mark every
+   * later version as affected.
    */
   private Read pairwise(List<Event> written) {
     var affected = new ArrayList<VersionRange>();
@@ -154,9 +154,9 @@ final class OsvRange {
   }
 
   /**
-   * Creates an event, or returns null if the text is not a version. A version with an unknown
-   * suffix lies just before or just after the release with the same numbers, so the event is moved
-   * to that release.
+   * Creates the start or end of an affected range, or returns null if the text is not understood as
+   * a version. A version with an unknown suffix is placed next to the release with the same
+   * numbers.
    */
   private @Nullable Event event(String text, @Nullable Kind kind) {
     var placed = PlacedVersion.of(text);
@@ -179,7 +179,8 @@ final class OsvRange {
   }
 
   /**
-   * Returns the next version that can be ordered after a release, which is its first service pack.
+   * Returns the release's first service pack, such as 1.2.3-SP, which sorts directly after the
+   * release.
    */
   private static PlacedVersion justAfter(PlacedVersion release) {
     return PlacedVersion.of(release + "-SP").orElseThrow();
@@ -203,8 +204,8 @@ final class OsvRange {
   }
 
   /**
-   * Cuts the ranges off at the highest of OSV's "limit" events, because a version is affected only
-   * if it is below at least one limit.
+   * Cuts the ranges off at the highest of OSV's "limit" events, because only versions below a limit
+   * are affected.
    */
   private List<VersionRange> limited(List<VersionRange> ranges) {
     var highest = limits.stream().max(Comparator.naturalOrder());

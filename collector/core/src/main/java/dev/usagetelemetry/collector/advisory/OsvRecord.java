@@ -46,10 +46,7 @@ record OsvRecord(
   /** The length to which texts from a record are cut, so that they fit a row of a table. */
   private static final int MAX_TEXT_LENGTH = 200;
 
-  /**
-   * Parses a timestamp leniently, because authors of records may omit the time or the offset. The
-   * defaults are midnight and UTC.
-   */
+  /** Parses a timestamp whose time or offset may be missing. The defaults are midnight and UTC. */
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder()
           .parseCaseInsensitive()
@@ -64,8 +61,8 @@ record OsvRecord(
    * The affected versions of one package.
    *
    * @param unclear the versions that may be affected too
-   * @param firstListed the oldest release that the entry lists explicitly. Like {@code lastListed},
-   *     it is null if the entry lists no releases
+   * @param firstListed the oldest explicitly listed release; null, like {@code lastListed}, if none
+   * is listed
    */
   record Affected(
       OsvPackage of,
@@ -81,10 +78,7 @@ record OsvRecord(
         && (json.has("affected") || json.has("modified"));
   }
 
-  /**
-   * Reads a record, keeping version ranges only for the wanted packages. Most of an export is about
-   * other packages, whose ranges would waste memory.
-   */
+  /** Reads a record. To save memory, it keeps version ranges only for the wanted packages. */
   static OsvRecord of(JsonNode json, Predicate<OsvPackage> isWanted) {
     var entries = json.path("affected").values();
     var summary = line(json.path("summary"));
@@ -140,8 +134,8 @@ record OsvRecord(
     if (ranges.isEmpty() && unclear.isEmpty()) {
       unclear.add(VersionRange.ALL);
     }
-    // An explicit list of versions overrides any unclear range, because OSV's specification asks
-    // for a complete list beside a range that not every tool can read.
+    // A list of parsable versions overrides any unclear range, because OSV's specification asks for
+    // a complete list beside a range that not every tool can read.
     return new Affected(
         packageOf(json),
         score(json),
@@ -179,9 +173,6 @@ record OsvRecord(
     return line.length() < all.length() ? line + "..." : line.toString();
   }
 
-  /**
-   * Parses a timestamp. Returns null if it is missing, and {@code ifUnreadable} if it is invalid.
-   */
   private static @Nullable Instant time(JsonNode json, @Nullable Instant ifUnreadable) {
     var text = json.stringValue("").strip();
     if (text.isEmpty()) {

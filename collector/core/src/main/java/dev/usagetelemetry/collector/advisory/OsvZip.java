@@ -66,7 +66,6 @@ final class OsvZip {
     }
   }
 
-  /** Checks the number of entries and their declared sizes, before anything is unpacked. */
   private static void requireWithinLimits(Path file, ZipFile zip) throws IOException {
     if (zip.size() > OsvFiles.MAX_RECORDS) {
       throw new IOException(file + " has more than 100,000 files");

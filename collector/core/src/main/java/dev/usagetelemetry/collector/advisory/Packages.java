@@ -40,8 +40,8 @@ final class Packages {
         add(product.id(), product.packages());
         named.add(product.id());
       } else if (stock != null) {
-        // This built-in product's schema is from an earlier release and names no packages, so use
-        // the built-in ones.
+        // A schema from an earlier release names no packages, so use those of the product's
+        // built-in profile.
         add(product.id(), stock.packages());
       } else {
         lacking.add(product.id());
@@ -68,15 +68,18 @@ final class Packages {
     return named.contains(id);
   }
 
-  /** Returns the ids of the user's own products that declare no package. */
+  /**
+   * Returns the ids of the products for which neither their schema nor a built-in profile names a
+   * package.
+   */
   List<String> lacking() {
     return lacking;
   }
 
   /**
-   * Returns the components and libraries that are Maven packages. If a full Maven export has no
-   * record for such a package, it has no known advisory. That does not hold for a server, even
-   * inside another server, because its flaws may be filed under its distribution or its image.
+   * Returns the ids of the components and libraries that are Maven packages, and so are free of
+   * known advisories if a full Maven export has no record for them. Server products are left out,
+   * because their flaws may be filed under a distribution or an image.
    */
   List<String> coveredByMavenExport() {
     return coveredByMavenExport;

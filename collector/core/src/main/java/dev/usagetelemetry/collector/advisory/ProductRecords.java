@@ -19,7 +19,7 @@ final class ProductRecords {
   private final Set<OsvPackage> packages = new HashSet<>();
   private boolean isIncomplete;
 
-  /** Adds a record. Of two records with the same id, the more recently modified record is kept. */
+  /** Adds a record, unless one with the same id was modified later. */
   void add(OsvRecord record) {
     byId.merge(
         record.id(),
@@ -28,8 +28,8 @@ final class ProductRecords {
   }
 
   /**
-   * Replaces an already added record with a newer revision, and ignores any other record. The
-   * revision may no longer name this product's packages.
+   * Replaces a known record with a newer revision, which may no longer name this product's
+   * packages. Ignores any other record.
    */
   void update(OsvRecord record) {
     var known = byId.get(record.id());
@@ -38,12 +38,13 @@ final class ProductRecords {
     }
   }
 
-  /** Declares that a package belongs to this product, so that its affected versions count. */
   void own(OsvPackage of) {
     packages.add(of);
   }
 
-  /** Notes that records may be missing, so that no version of this product counts as unaffected. */
+  /**
+   * Notes that OSV records may be missing. No version of this product then counts as unaffected.
+   */
   void markIncomplete() {
     isIncomplete = true;
   }
@@ -91,8 +92,8 @@ final class ProductRecords {
   }
 
   /**
-   * Merges the records of one vulnerability into an advisory. If one record states all affected
-   * versions, the unclear ranges of the others are ignored, as of a record that lists only commits.
+   * Merges the OSV records of one vulnerability into an advisory. If one record's versions are
+   * fully readable, the unreadable ranges of the others, such as ranges of commits, are ignored.
    */
   private Advisory advisory(List<OsvRecord> group, OpenRanges open) {
     var severity = Severity.UNKNOWN;

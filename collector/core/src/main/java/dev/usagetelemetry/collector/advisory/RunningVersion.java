@@ -3,16 +3,16 @@ package dev.usagetelemetry.collector.advisory;
 import dev.usagetelemetry.version.PlacedVersion;
 
 /**
- * A product, component or library on a server, with the version that the server's message reports.
+ * A product, component or library on a server.
  *
- * @param version empty if the message has no version for this part, in which case the server may
- *     not have the part at all
+ * @param version empty if the message has none, in which case the server may not have this software
+ * at all
  */
 public record RunningVersion(String id, String version) {
 
   /**
-   * A placeholder for the parts whose versions were dropped by the intake or deleted, so that they
-   * cannot be checked.
+   * A placeholder for software that cannot be checked, because the collector dropped its version on
+   * arrival or deleted it later.
    */
   public static final RunningVersion LOST =
       new RunningVersion("parts whose versions were dropped", "");
@@ -26,14 +26,14 @@ public record RunningVersion(String id, String version) {
   /** A placeholder for whatever a node or a service reported on a day whose file is unreadable. */
   public static final RunningVersion UNREADABLE = new RunningVersion("unreadable messages", "");
 
-  /** Returns whether the message says that the server has this part. */
+  /** Returns whether the message has a version for this software, even a placeholder of zeros. */
   public boolean isReported() {
     return !version.isEmpty();
   }
 
   /**
-   * Returns whether a version was reported that is not only zeros, which an agent sends when it
-   * cannot read the version.
+   * Returns whether a real version was reported. An agent sends only zeros when it cannot read the
+   * version.
    */
   public boolean hasVersion() {
     return isReported()

@@ -5,9 +5,9 @@ import us.springett.cvss.Cvss;
 import us.springett.cvss.CvssV2;
 
 /**
- * The severity and the base score computed from a CVSS vector.
+ * The severity and the base score of a CVSS vector.
  *
- * @param base the base score, from 0 to 10; 0 if the vector cannot be parsed
+ * @param base from 0 to 10; 0 if the vector cannot be parsed
  */
 record Score(Severity severity, double base) {
 

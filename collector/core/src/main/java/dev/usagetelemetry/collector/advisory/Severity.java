@@ -10,10 +10,8 @@ public enum Severity {
   HIGH,
   MEDIUM,
   LOW,
-  /** The advisory has no readable rating. */
   UNKNOWN;
 
-  /** Returns the lowercase name, which is used both in JSON and in text for people. */
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);

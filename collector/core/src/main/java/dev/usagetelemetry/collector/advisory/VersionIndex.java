@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Numbers a set of versions in ascending order, with versions that cannot be ordered at the end. A
- * version range is then a run of consecutive positions, so no advisory has to be compared with
- * every version.
+ * Numbers versions in ascending order, with those that cannot be ordered last. A range is then a
+ * run of positions, so no advisory has to be compared with every version.
  */
 public final class VersionIndex {
 
@@ -21,7 +20,6 @@ public final class VersionIndex {
   private final Map<String, Integer> positions = new LinkedHashMap<>();
   private final List<String> texts;
 
-  /** Indexes the given versions, which are spelled as in messages. */
   public VersionIndex(Collection<String> versions) {
     versions.stream()
         .distinct()
@@ -42,8 +40,8 @@ public final class VersionIndex {
   }
 
   /**
-   * Returns whether an indexed version could be parsed, and so has a place in the order of
-   * versions.
+   * Returns whether an indexed version can be ordered among releases, which a commit id or 0.0.0
+   * cannot.
    */
   public boolean isPlaced(String version) {
     return position(version) < placed.size();
@@ -55,7 +53,6 @@ public final class VersionIndex {
     return all;
   }
 
-  /** Returns the positions of the versions that an advisory is known to affect. */
   public BitSet affectedBy(Advisory advisory) {
     var affected = within(advisory.ranges());
     affected.andNot(splitBy(advisory.ranges()));
@@ -67,8 +64,8 @@ public final class VersionIndex {
   }
 
   /**
-   * Returns the positions of the versions that are or may be in the ranges. A shortened version
-   * such as 10.1 may mean releases both inside and outside a range.
+   * Returns the positions of the versions that are in the ranges, or may be because they are
+   * shortened, like 10.1.
    */
   BitSet touchedBy(List<VersionRange> ranges) {
     var touched = within(ranges);
@@ -89,8 +86,8 @@ public final class VersionIndex {
   }
 
   /**
-   * Returns the positions of shortened versions that mean releases both inside and outside a range.
-   * Only a prefix of a bound, such as 10.1 for 10.1.30, can do that, so only those are checked.
+   * Returns the positions of shortened versions, such as 10.1, that may mean releases both inside
+   * and outside a range. Only a prefix of a bound can do that, so only those are checked.
    */
   private BitSet splitBy(List<VersionRange> ranges) {
     var split = new BitSet();
@@ -109,8 +106,8 @@ public final class VersionIndex {
   }
 
   /**
-   * Returns the first position whose version fails {@code isEarlier}, by binary search. The
-   * condition must hold for all versions before that position and for none after it.
+   * Returns the first position whose version fails {@code isEarlier}, by binary search. No later
+   * version may pass that test.
    */
   private int firstNot(Predicate<PlacedVersion> isEarlier) {
     var low = 0;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A contiguous range of affected versions.
  *
- * @param introduced the first affected version; null if all earlier versions are affected
- * @param end the upper bound; null if all later versions are affected
+ * @param introduced the first affected version; null if there is no lower bound
+ * @param end null if there is no upper bound
  */
 public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end) {
 
@@ -28,7 +28,7 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
     LIMIT,
     /** The range ends just before this version, which has the fix. */
     FIXED,
-    /** The range includes this version, and ends after it. */
+    /** This version is the last one in the range. */
     LAST_AFFECTED
   }
 
@@ -38,8 +38,8 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
         Comparator.nullsLast(Comparator.comparing(End::version).thenComparing(End::kind));
 
     /**
-     * Returns whether the range ends after {@code other}, so that this upper bound still includes
-     * it.
+     * Returns whether {@code other} is within this upper bound: before it, or equal to an inclusive
+     * bound.
      */
     boolean isAfter(PlacedVersion other) {
       var order = version.compareTo(other);
@@ -50,7 +50,10 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
   private static final Comparator<@Nullable PlacedVersion> STARTS =
       Comparator.nullsFirst(Comparator.<PlacedVersion>naturalOrder());
 
-  /** Merges overlapping and adjacent ranges, and returns them oldest first. */
+  /**
+   * Merges the ranges that overlap or share a bound, drops empty ones, and returns the result
+   * oldest first.
+   */
   static List<VersionRange> joined(Collection<VersionRange> ranges) {
     var sorted = new ArrayList<>(ranges);
     sorted.removeIf(VersionRange::isEmpty);

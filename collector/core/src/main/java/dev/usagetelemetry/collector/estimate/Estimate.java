@@ -7,8 +7,8 @@ package dev.usagetelemetry.collector.estimate;
 public record Estimate(long atLeast, long atMost) {
 
   /**
-   * Rounds both bounds. If they are less than 1% apart, the result is a single number, because no
-   * estimate is more exact than that.
+   * Rounds both bounds, to at least 1 if there is any installation. If they are then less than 1%
+   * apart, both become the lower bound, because no estimate is more exact than that.
    */
   public static Estimate of(double atLeast, double atMost) {
     var upper = whole(Math.max(atLeast, atMost));
@@ -20,7 +20,6 @@ public record Estimate(long atLeast, long atMost) {
     return atLeast != atMost;
   }
 
-  /** Rounds a number of installations. Any fraction above 0 counts as at least one installation. */
   private static long whole(double installations) {
     return installations > 0 ? Math.max(1, Math.round(installations)) : 0;
   }

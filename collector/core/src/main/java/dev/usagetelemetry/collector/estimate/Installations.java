@@ -55,19 +55,19 @@ public final class Installations {
   }
 
   /**
-   * Returns whether most installations have ids that survive a restart. If not, the count for
-   * several days is a range.
+   * Returns whether most long-lived installations have ids that survive a restart. If not, a count
+   * for several days can only be given as a range.
    */
   public boolean haveLastingIds() {
     return haveLastingIds;
   }
 
   /**
-   * Returns the number of installations in a span.
+   * Returns the number of installations in a span. If {@code population} includes short-lived ones,
+   * only their busiest day counts. But if most installations lack ids that survive a restart, the
+   * upper bound for several days always counts every start.
    *
-   * @param span a single day, or one of the spans that were passed to the constructor
-   * @param population which installations to count. Short-lived installations count with the span's
-   *     busiest day, except in the upper bound of a range, where each counts as a new installation
+   * @param span a single day, or one of the constructor's spans
    */
   public Estimate in(DaySpan span, Population population) {
     if (haveLastingIds) {
@@ -85,9 +85,9 @@ public final class Installations {
   }
 
   /**
-   * Returns the number of active installations that are not short-lived. Without ids, a server that
-   * has just restarted looks short-lived, so the result is raised to the week's highest daily
-   * estimate, but not above all active installations.
+   * Returns the number of active installations that are not short-lived. If most lack ids that
+   * survive a restart, restarted servers look short-lived, so the result is raised to the week's
+   * highest daily estimate, but not above all active installations.
    */
   public Estimate lasting(ActiveInstallations active) {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());
@@ -112,8 +112,8 @@ public final class Installations {
    */
   public double scale(LocalDate day, Population population, double summed) {
     var estimated = in(DaySpan.day(day), population).atMost();
-    // A difference of up to 1 is ignored, because the estimate is rounded and fractions of
-    // installations do not add up exactly.
+    // Do not scale if the estimate and the sum differ by at most one installation, which rounding
+    // can explain.
     return summed < 1 || Math.abs(estimated - summed) < 1 + 1e-6 ? 1 : estimated / summed;
   }
 
@@ -143,7 +143,7 @@ public final class Installations {
   }
 
   private double named(DaySpan span, Population population) {
-    // With only one stored day, nobody can have been seen twice, so nobody is treated as
+    // With only one stored day, no installation can have been seen twice, so none is left out as
     // short-lived.
     return requireNonNull(named.get(data.days() == 1 ? Population.EVERYBODY : population)).in(span);
   }

@@ -17,8 +17,8 @@ final class JoinedIds {
   private Starts starts = new Starts(0, 0);
 
   /**
-   * Adds the counts of one period in which ids stay the same: the installations seen in each span
-   * within it, and the server starts in the whole period.
+   * Adds the counts of one period in which ids stay the same: the installations seen in each span,
+   * and all server starts.
    */
   void add(Map<DaySpan, Seen> more, Starts started) {
     parts.putAll(more);
@@ -26,12 +26,11 @@ final class JoinedIds {
   }
 
   /**
-   * Returns the number of installations in a span. There are two ways to combine periods: add the
-   * installations that started after a change of ids to those before it, or add those that left
-   * before the change to those after it. A node that did not report is missing from one of the
-   * sums, so the higher sum is used.
+   * Returns the number of installations in a span. Across a change of all ids, it takes the higher
+   * of two sums, because a node that skipped reports is missing from one: those seen before the
+   * change plus those started after it, or those seen after it plus those that left before.
    *
-   * @param span a span whose part in each period of ids has been added
+   * @param span a span whose part in each id period was passed to {@link #add}
    */
   double in(DaySpan span) {
     var joined = 0.0;
@@ -45,7 +44,10 @@ final class JoinedIds {
     return joined;
   }
 
-  /** Returns the fraction of server starts that are new installations rather than restarts. */
+  /**
+   * Returns the fraction of server starts that are new installations rather than restarts, or 1 if
+   * there were no starts.
+   */
   private double isNew() {
     var all = starts.unknown() + starts.known();
     return all == 0 ? 1 : starts.unknown() / all;

@@ -43,8 +43,8 @@ import java.util.stream.IntStream;
 final class NodesWithoutIds {
 
   /**
-   * Sums the reports of each day by the age of their process in days. Each sum is made twice: with
-   * the lower and with the upper bound of each node's share of an installation.
+   * Sums each day's reports by the age of their process in days, once with the lower and once with
+   * the upper bound of each node's share of an installation.
    */
   private static final String DAYS =
       """
@@ -115,8 +115,8 @@ final class NodesWithoutIds {
   record Bounds(NodesWithoutIds fewest, NodesWithoutIds most) {}
 
   /**
-   * Reads the messages whose ids do not survive a restart, and makes both the lower and the upper
-   * estimate of their installations.
+   * Reads the messages that no id links across days, and returns a lower and an upper estimate of
+   * their installations.
    */
   static Bounds read(Messages messages) throws SQLException {
     var rows = messages.dailyUnlinked(AgesOfDay.class, messages.span(), DAYS);
@@ -130,8 +130,8 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns the estimated number of installations that reported on a day. If no process has ever
-   * been up for a whole day, no installation is treated as short-lived.
+   * Returns the estimated number of installations that reported on a day, or 0 for a day without
+   * messages.
    */
   double on(LocalDate day, Population population) {
     var ages = days.get(day);
@@ -145,9 +145,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns the number of servers on a day whose process runs for longer than a weekend. The
-   * processes that started on this day are recognized only on the next day. If that day is not
-   * stored, the week before is used instead.
+   * Estimates how many of a day's processes run for at least four days, including those that
+   * started on that day. If the next day is not stored, those new ones are estimated from the week
+   * before.
    */
   private double longRunning(LocalDate day) {
     var known = days.containsKey(day.plusDays(1)) ? day : day.minusDays(WEEK);
@@ -190,9 +190,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns the number of servers that are redeployed on every day except weekends. If two weeks
-   * are stored, both must show these servers, so that a trial of a few days is not mistaken for
-   * them.
+   * Estimates how many servers are redeployed on each weekday, from the processes that outlive
+   * their first day but not their fourth, as these servers do on a weekend. If two weeks are
+   * stored, the lower count is used, so that a trial of a few days is ignored.
    */
   private double deployedOnWeekdays(LocalDate day) {
     var next = DaySpan.until(day.plusDays(WEEK - 1L), WEEK);
@@ -243,8 +243,8 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns the number of servers that reported twice on a day because they restarted. If the
-   * following days are not stored, the mean of all days is used instead.
+   * Estimates how many servers reported twice on a day because they restarted, from the uptimes on
+   * that day and the next two. Averages over all days replace a day that is not stored.
    */
   private double twice(LocalDate day, Ages ages) {
     var daily = ages.second() - third(day.plusDays(1), ages.second(), total.second());
@@ -254,8 +254,9 @@ final class NodesWithoutIds {
 
   /**
    * Returns how many processes were in their third day of uptime on {@code day}. If that day is not
-   * stored, estimates it from the earlier number {@code processes} and the survival rate of all
-   * days.
+   * stored, it is estimated from {@code processes}, their number at a younger age.
+   *
+   * @param onAllDays the number of processes of that younger age on all stored days
    */
   private double third(LocalDate day, double processes, double onAllDays) {
     var ages = days.get(day);
@@ -276,8 +277,9 @@ final class NodesWithoutIds {
   }
 
   /**
-   * Returns an upper bound of the installations in a span. Each start counts as a new installation.
-   * So does each older process beyond the number of the day before, as happens after an outage.
+   * Returns an upper bound of the installations in a span. Each process start counts as a new
+   * installation, and so does each older process that the previous stored day's reports cannot
+   * account for, as after an outage.
    */
   double atMostIn(DaySpan span) {
     var all = 0.0;

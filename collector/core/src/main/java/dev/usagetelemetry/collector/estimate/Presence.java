@@ -10,21 +10,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Counts the installations whose ids survive a restart, in any number of spans within one period in
- * which ids stay the same. Each installation has a bit for each day on which it reported, so a span
- * is a bit mask.
+ * Counts the installations whose ids survive a restart, in spans of days within one period in which
+ * ids stay the same.
  */
 final class Presence {
 
   /**
-   * Counts the installations of each span, and how many of them started or left at the edges of the
-   * period.
+   * Counts the installations of each span of days within one 90-day id period, and how many of them
+   * started after the period began or left before it ended.
    *
    * <p>The mask {@code young} has the days on which all reporting nodes had been up for less than a
    * day, and {@code late} has those days without the period's first day. {@code older} is true if a
-   * node was up before the ids changed. If the ids changed during an outage, the first two days
-   * after the outage count as {@code at_once}, and nobody who was seen in the three days before it
-   * is {@code gone}.
+   * node was up before the period. If the ids changed during an outage, the first two days after it
+   * count as {@code at_once}, and nobody seen in the three days before it is {@code gone}.
    */
   private static final String SQL =
       """
@@ -50,19 +48,20 @@ final class Presence {
       WHERE (days & bits) <> 0 GROUP BY 1, 2
       """;
 
-  /** An installation counts as gone if it misses this many last days before all ids change. */
+  /**
+   * An installation is assumed to have shut down if it sends no report in this many days before all
+   * ids change.
+   */
   private static final int DAYS_UNTIL_GONE = 2;
 
   /**
    * The installations that were seen in a span of days.
    *
-   * @param seen all installations that reported
-   * @param started the installations that were started after the ids changed, and first reported
-   *     later than on the day of the change; 0 if the span does not begin with that day
-   * @param startedAtOnce the installations that were started after the ids changed, and reported on
-   *     that very day
-   * @param gone the installations that had left before the ids changed again; 0 if the span ends
-   *     earlier
+   * @param seen all that reported
+   * @param started those started after the ids changed that first reported after the day of the
+   * change; 0 if the span does not begin with that day
+   * @param startedAtOnce those started after the ids changed that reported on that very day
+   * @param gone those that left before the ids changed again; 0 if the span ends earlier
    */
   record Seen(double seen, double started, double startedAtOnce, double gone) {
 
@@ -97,10 +96,6 @@ final class Presence {
 
   private final List<SeenInSpan> rows;
 
-  /**
-   * Counts the installations in a period in which ids stay the same, and in the given parts of that
-   * period.
-   */
   Presence(Messages messages, DaySpan ids, List<DaySpan> parts) throws SQLException {
     this.spans = Stream.concat(Stream.of(ids), parts.stream()).distinct().toList();
 

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Numbers the advisories of all services. The page lists each advisory once, and a service's row
- * refers to its advisories by number, so the page does not grow with services times advisories.
+ * Numbers the advisories of all services. A service's row refers to advisories by number, so the
+ * page lists each only once and stays small.
  */
 final class AdvisoryList {
 
   /**
-   * Each advisory's number. The map compares by identity, because services share the same objects,
-   * and hashing an advisory with all its version ranges is slow.
+   * Compares by identity, because services share the same advisory objects, and hashing their
+   * version ranges is slow.
    */
   private final IdentityHashMap<Advisory, Integer> numbersOfAdvisories = new IdentityHashMap<>();
 
@@ -42,10 +42,7 @@ final class AdvisoryList {
     return List.copyOf(numbersOfLines.keySet());
   }
 
-  /**
-   * Describes an advisory in one line. The line has all its aliases, so that a search for any of
-   * them finds the services.
-   */
+  /** Describes an advisory in one line, with all its aliases so that a search finds each. */
   private static String line(Advisory advisory) {
     var ids = Stream.concat(Stream.of(advisory.id()), advisory.aliases().stream());
     var artifacts = String.join(" ", advisory.artifacts());

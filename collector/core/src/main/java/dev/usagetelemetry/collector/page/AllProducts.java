@@ -86,8 +86,8 @@ record AllProducts(Figures figures, Inventory inventory) {
   record JavaLine(Cell version, Figure nodes, Figure percent, Cell support) {}
 
   /**
-   * Returns the view model, or null if the page needs no such section. A public page with a single
-   * product does not, because that product's own section says the same.
+   * Returns the view model, or null if there is no inventory, or if a public page has a single
+   * product, whose own section says the same.
    */
   static @Nullable AllProducts of(Figures figures) {
     var inventory = figures.inventory();

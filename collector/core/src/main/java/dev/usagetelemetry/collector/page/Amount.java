@@ -26,16 +26,16 @@ record Amount(String number, String unit) {
     }
 
     /**
-     * Returns whether shares of this total are written as counts instead of percentages. That
-     * requires exact counts, so it never applies to a public page.
+     * Returns whether shares of this total are written as "3 of 7" instead of as percentages. That
+     * requires a total below 100, and a page that hides no small groups.
      */
     boolean isFew(Figure total) {
       return threshold.hidesNothing() && total.number().longValue() < MIN_TOTAL_FOR_PERCENT;
     }
 
     /**
-     * Returns the noun for what is counted. It is "starts" instead of "nodes" if the product's
-     * servers have no ids that survive a restart.
+     * Returns the unit {@code among}, but "starts" instead of "nodes" if most of the product's
+     * servers have no id that survives a restart.
      */
     String unit(String among) {
       return among.equals("nodes") && counted == Counted.STARTS ? "starts" : among;

@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of {@code attention.html}, the box "Needs attention": what a vendor should act on,
- * the most urgent first.
+ * The view model of {@code attention.html}, the box "Needs attention", with the most urgent item
+ * first.
  *
- * @param isStale whether the downloaded advisories or support dates are out of date, in which case
- *     good news is not shown in green
+ * @param isStale whether the downloaded advisories or support dates are out of date, so that good
+ * news is not shown in green
  */
 record Attention(
     ProductFigures product,
@@ -27,8 +27,8 @@ record Attention(
       "The total counts only some of the week's short-lived installations";
 
   /**
-   * The largest number of deprecated features that the box lists. More would push the other lines
-   * off the first screen.
+   * The box "Needs attention" lists at most this many deprecated features, so that it fits the
+   * first screen.
    */
   private static final int MAX_FEATURES = 2;
 
@@ -102,9 +102,9 @@ record Attention(
   }
 
   /**
-   * Returns the sentence about the worst listed advisory, or an empty string if none is listed. It
-   * adds if a worse severity occurs, since an advisory that affects too few installations is not
-   * listed.
+   * Describes the worst advisory that the page lists, or returns an empty string if it lists none.
+   * The text warns if a more severe advisory may be unlisted because it affects too few
+   * installations.
    */
   private String worstAdvisory() {
     var severity =
@@ -147,7 +147,10 @@ record Attention(
         .isPresent();
   }
 
-  /** Returns a sentence for each risk that was checked and that certainly no installation has. */
+  /**
+   * Returns the sentences of good news: that no installation has a known vulnerability, and that
+   * all have support. Each is included only if it is certain.
+   */
   List<String> allClear() {
     var clear = new ArrayList<String>();
     if (isAllClear(Kind.EXPOSED)) {
@@ -162,9 +165,8 @@ record Attention(
   }
 
   /**
-   * Returns the noun for a sentence that says no installation has a risk. It is "active
-   * installation" if a short-lived one that is not counted as active has that risk, so that the two
-   * lines do not contradict each other.
+   * Returns the subject of an all-clear sentence about a risk: "installation", or "active
+   * installation" if a short-lived installation outside the active total does have that risk.
    */
   private String subject(Kind kind) {
     return statement(kind).flatMap(Statement::uncounted).isPresent()
@@ -177,8 +179,8 @@ record Attention(
   }
 
   /**
-   * Names the risks for which the collector has no data, so that an empty list is not mistaken for
-   * good news. Returns null if it has advisories and some end of support.
+   * Names what could not be checked (vulnerabilities, ends of support or both), so that an empty
+   * list is not mistaken for good news. Returns null if both were checked.
    */
   @Nullable String notChecked() {
     if (exposure().isPresent()) {

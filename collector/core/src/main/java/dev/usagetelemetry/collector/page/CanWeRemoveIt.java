@@ -98,8 +98,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the feature's users of the last 7 days as text. A percentage also names how many
-     * installations report the feature, if not all do.
+     * Returns the feature's users in the last 7 days as text, such as "12% of installations". If
+     * only some installations report the feature, a percentage names their number.
      */
     Amount amount() {
       var uncounted = feature.uncounted();
@@ -120,10 +120,6 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       return survey == null ? new Amount("unknown", "") : format.of(survey.yes(), feature.among());
     }
 
-    /**
-     * Returns the text next to a feature's status: the users, the last use, or the reason why there
-     * is no number.
-     */
     String number() {
       var unit = format.unit(feature.among());
       return switch (verdict()) {
@@ -145,8 +141,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns whether the number of users is only a lower bound. Without ids, the users of
-     * different days cannot be added, so only the busiest day counts.
+     * Returns whether the week's number of users is shown as "at least". If most servers have no id
+     * that survives a restart, users of different days cannot be added up.
      */
     private boolean isLowerBound() {
       return format.counted() == Counted.STARTS
@@ -155,8 +151,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the percentage of the last 7 days in which uses were counted, if it is below 90 and
-     * the feature is not in use. Otherwise returns null.
+     * Returns the percentage of the last 7 days in which uses were counted, or null if it is
+     * unknown, is 90 or more, or the feature is in use.
      */
     @Nullable Figure timeCounted() {
       var percent = feature.periods().get(0).timeCounted();
@@ -168,8 +164,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the feature's line for the box "Needs attention": its name, the version that removes
-     * it, and why its total may differ from the page's.
+     * Returns the feature's text for the box "Needs attention": its name, the version that removes
+     * it if known, and any caveat about the count.
      */
     String summary() {
       return feature.title()
@@ -209,8 +205,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the number of installations whose messages lack the feature's field: an empty string
-     * for none, and "some" if the number is hidden.
+     * Returns how many installations or nodes did not report the feature in the last 7 days: an
+     * empty string for none, and "some" if the number is hidden.
      */
     String notCounted() {
       var others = lately().notReporting();
@@ -218,9 +214,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns the weekly bars, the oldest first. There are none if only the last week is known, or
-     * if no week has a share. A week is drawn as high as the following week if rounding may explain
-     * their difference.
+     * Returns the bars of the feature's weekly use, oldest first, or none if there is no trend to
+     * show. A week is drawn as high as the following week if rounding may explain their difference.
      */
     List<Bar> bars() {
       var levels = new ArrayList<Week>();
@@ -256,8 +251,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns a phrase such as "A week earlier: 16%" about the first week of the trend, or an empty
-     * string unless that week clearly differs from the last.
+     * Returns the use in the trend's oldest week, such as "A week earlier: 16%", or an empty string
+     * unless it clearly differs from the last 7 days.
      */
     String earlier() {
       var bars = bars();
@@ -280,7 +275,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
   private static double percent(Week week) {
     var percent = week.percent();
     var atMost = week.percentAtMost();
-    // A range is drawn at its midpoint, because its lower end would look like a drop.
+    // A percentage that is only known as a range is drawn at its midpoint, because its lower end
+    // would look like a drop.
     return percent == null
         ? 0
         : (percent.number().doubleValue()

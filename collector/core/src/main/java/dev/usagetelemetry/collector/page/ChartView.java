@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tally the field that counts by name, if the chart shows such a field
  * @param overTime the chart of that field's uses per day
- * @param base what the bars are shares of; null unless this is a bar chart
+ * @param base what the bars are shares of; null for other charts, and outside a product's section
  */
 record ChartView(
     Chart chart,
@@ -28,8 +28,9 @@ record ChartView(
   private static final int MIN_POINTS_FOR_FULL_WIDTH = 14;
 
   /**
-   * Bars are drawn as shares of installations only if the total is at least this many times the
-   * minimum group size. A bar may be rounded by half that size, which is then at most 5 points.
+   * Rounded bars are drawn as shares of installations only if the total is at least this many times
+   * the minimum group size. Rounding by half that size then changes a share by at most 5 percentage
+   * points.
    */
   private static final int GROUPS_FOR_ROUNDING = 10;
 
@@ -73,8 +74,8 @@ record ChartView(
   }
 
   /**
-   * Returns whether the bars can be drawn as shares of installations. For that, each bar needs a
-   * number of installations whose share is accurate to 5 points.
+   * Returns whether the bars can be drawn as shares of installations rather than nodes. That
+   * requires installation counts that are accurate to 5 percentage points.
    */
   private static boolean hasInstallations(Chart chart, Figure total, Threshold threshold) {
     var counts = chart.installations();
@@ -114,8 +115,8 @@ record ChartView(
   }
 
   /**
-   * Returns whether the chart's table has a column of installations. The bars may then be shares of
-   * installations, while the table's percentage is of nodes.
+   * Returns whether the chart's table has a column of installations. The table's percentage is
+   * still of nodes.
    */
   boolean hasInstallationsColumn() {
     return !chart.installations().isEmpty();

@@ -22,9 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Renders the page on request, and caches it for twenty times as long as rendering takes (at least
- * two seconds), so that readers cannot keep the machine busy. Once a page exists, only the request
- * that triggers a new rendering waits, for two seconds at most, and only if rendering is usually
- * that fast.
+ * two seconds), so that readers cannot keep the machine busy. Once a page exists, no request waits
+ * more than two seconds for a newer one.
  */
 public final class CurrentPage {
 
@@ -39,8 +38,7 @@ public final class CurrentPage {
    * A rendered page as HTML, JSON and metrics.
    *
    * @param note HTML that says why there is no newer page; empty unless rendering has failed
-   * @param from the start of the period in which the page is reused, which is checked because a
-   *     clock may jump back
+   * @param from the start of the period of reuse, checked because a clock may jump back
    * @param until the end of that period
    */
   private record Made(
@@ -92,15 +90,15 @@ public final class CurrentPage {
   }
 
   /**
-   * Schedules a new rendering every hour, so that a reader who gets the cached page never gets a
-   * very old one.
+   * Schedules an hourly check that renders an expired page again, so that no reader gets a very old
+   * one.
    */
   public void renewOn(ScheduledExecutorService timer) {
     var minutes = RENEWAL_INTERVAL.toMinutes();
     var unused = timer.scheduleWithFixedDelay(this::renew, minutes, minutes, TimeUnit.MINUTES);
   }
 
-  /** Renders the page again if it has expired. Does nothing before the first page. */
+  /** Starts a new rendering if a cached page exists and has expired. */
   synchronized void renew() {
     if (last != null) {
       var unused = current();
@@ -108,8 +106,8 @@ public final class CurrentPage {
   }
 
   /**
-   * Renders the page again because its inputs have changed. A rendering that is under way may have
-   * missed the change, so this is queued behind it.
+   * Queues a new rendering of the cached page, if there is one, because its inputs have changed. A
+   * rendering that is under way may have missed the change, so it finishes first.
    */
   public void outdate() {
     executor.execute(this::expire);
@@ -134,10 +132,6 @@ public final class CurrentPage {
     return current().thenApply(Made::metrics);
   }
 
-  /**
-   * Returns the metrics of the last rendered page without starting a new rendering, or nothing
-   * before the first page.
-   */
   public synchronized Optional<String> lastMetrics() {
     return Optional.ofNullable(last).map(Made::metrics);
   }
@@ -194,8 +188,7 @@ public final class CurrentPage {
   }
 
   /**
-   * Returns the last page with a note that it is out of date, which is better than an error.
-   * Returns null if no page was ever rendered.
+   * Returns the last page with a note that it is out of date, or null if none was ever rendered.
    */
   private synchronized @Nullable Made keepLast(Throwable failure) {
     var note =
@@ -218,8 +211,9 @@ public final class CurrentPage {
   }
 
   /**
-   * Returns how long to cache a page, based on the faster of the last two renderings. The first
-   * ones mostly load classes, and going by them would keep new servers off the page for minutes.
+   * Records a rendering's duration, and returns how long to cache the page, based on the faster of
+   * the last two renderings. Early renderings are slow from class loading, and would keep a page
+   * cached for minutes.
    */
   private synchronized Duration reuse(Duration took) {
     usual = Collections.min(List.of(took, tookBefore));

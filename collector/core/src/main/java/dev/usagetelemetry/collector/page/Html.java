@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the Mustache templates in the resource folder {@code page}. Every inserted text is
- * escaped for HTML.
+ * Renders the Mustache templates in the resource folder {@code page}. Inserted text is escaped for
+ * HTML, unless the template uses triple braces.
  */
 final class Html {
 
@@ -35,9 +35,8 @@ final class Html {
           new String[][] {{"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}});
 
   /**
-   * Makes a Mustache section treat an empty string as false. JMustache's own option {@code
-   * emptyStringIsFalse} is too slow, because it calls {@code toString()} on every section's value,
-   * which prints all figures behind a view.
+   * Makes a Mustache section treat an empty string as false. JMustache's option {@code
+   * emptyStringIsFalse} is too slow, because it calls {@code toString()} on every section's value.
    */
   private static final class EmptyTextIsFalse extends DefaultCollector {
 
@@ -50,8 +49,8 @@ final class Html {
   private Html() {}
 
   /**
-   * Renders a whole page from a template. A name that the view model lacks throws an exception,
-   * even in a section, because it must be a typing error.
+   * Renders a page from a template. Any name that the view model lacks throws an exception, because
+   * it must be a typing error.
    */
   static String page(String template, Object view) {
     var style = STYLES.stream().map(Html::resource).collect(Collectors.joining());
@@ -67,15 +66,13 @@ final class Html {
   }
 
   /**
-   * Reads a template. A backslash at the end of a line joins it with the next line, without that
-   * line's indentation. So a template can be laid out for reading without adding white space to the
-   * page.
+   * Reads a template. A backslash at the end of a line removes the line break and the following
+   * indentation, which keeps the template's layout out of the page.
    */
   private static String template(String name) {
     return resource(name).replaceAll("\\\\\\R *", "");
   }
 
-  /** Escapes JSON so that no text in it can close the script element that contains it. */
   static String inScript(String json) {
     return json.strip().replace("<", "\\u003c");
   }

@@ -55,8 +55,8 @@ public final class Page {
   private Page() {}
 
   /**
-   * Returns the figures as the content of figures.json. A bar without a number is left out, because
-   * released scripts rely on every bar having one.
+   * Returns the content of figures.json. A chart's bar without a number is left out, because
+   * released scripts expect one.
    */
   public static String json(Figures figures) {
     var products =
@@ -70,8 +70,8 @@ public final class Page {
   }
 
   /**
-   * Returns the figures without the services, for the JSON inside the page. The services are
-   * already in the page's table, and a second copy would double its size.
+   * Returns the figures without the services, which the page already has in a table. A second copy
+   * as JSON would double its size.
    */
   private static Figures withoutServices(Figures all) {
     return new Figures(

@@ -48,10 +48,6 @@ final class PageCharts {
     return product.withCharts(List.copyOf(charts));
   }
 
-  /**
-   * Returns the tally (a field that counts by name) whose uses per day this chart shows, or nothing
-   * for any other chart.
-   */
   static Optional<Tally> tallyOverTime(Chart chart, ProductFigures product) {
     return product.tallies().stream()
         .filter(tally -> chart.id().equals(UseCharts.USES + tally.field()))
@@ -79,8 +75,8 @@ final class PageCharts {
   }
 
   /**
-   * Reduces the line chart {@code all} to its eight most used lines, in the order of the bar chart
-   * {@code shares}.
+   * Reduces the line chart {@code all} to at most eight lines: those that come first in the bar
+   * chart {@code shares}.
    */
   private static Chart lines(Chart all, Chart shares) {
     var known = all.columns();

@@ -55,8 +55,8 @@ record PageNotes(List<Note> notes) {
   }
 
   /**
-   * Returns the notes for a deprecated feature. The note that releases differ is left out, because
-   * the feature's entry already counts the installations that cannot report it.
+   * Returns the notes about missing data for a deprecated feature. The note that some releases lack
+   * its field is left out, because the feature's entry already counts those installations.
    */
   List<String> beside(DeprecatedFeature feature) {
     return words(

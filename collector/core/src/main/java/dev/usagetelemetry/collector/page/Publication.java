@@ -20,7 +20,7 @@ public final class Publication {
 
   /**
    * Writes the page, figures.json, figures.txt and the lists of collected fields into a folder.
-   * Each file is replaced atomically, so that a web server never sends half of it.
+   * Each file is replaced atomically, so that no reader gets half of it.
    */
   public static void write(Figures figures, Products products, Path to) throws IOException {
     var shown = figures.products().stream().map(each -> each.id()).toList();
@@ -30,9 +30,7 @@ public final class Publication {
     replace(to.resolve("index.html"), Page.html(figures));
   }
 
-  /**
-   * Writes the page "What we collect" for each of the given product ids. Unknown ids are skipped.
-   */
+  /** Writes the page "What we collect" for each known product among {@code ids}. */
   public static void writeDictionaries(
       List<String> ids, Products products, boolean withServices, Path to) throws IOException {
     var folder = Files.createDirectories(to.resolve("what-we-collect"));

@@ -54,8 +54,8 @@ record Section(
   }
 
   /**
-   * Returns the number of all active installations, including the short-lived ones, of which the
-   * page's shares are taken. Returns null if it is hidden or a range, or if the shares count nodes.
+   * Returns the number of active installations, including short-lived ones, or null if it is hidden
+   * or a range, or if the page's shares count nodes.
    */
   @Nullable Figure total() {
     var lasting = installations();
@@ -104,10 +104,6 @@ record Section(
         product, format, removals == null ? List.of() : removals.entries(), isStale);
   }
 
-  /**
-   * Returns whether the product's tab is marked, because some installation is vulnerable or out of
-   * support.
-   */
   boolean isUrgent() {
     return Stream.of(Statement.Kind.EXPOSED, Statement.Kind.UNSUPPORTED)
         .flatMap(kind -> statement(kind).stream())

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of one row in the table of services. Its two verdicts, on advisories and on
- * support, each name the software that they are about.
+ * The view model of one row in the table of services.
  *
  * @param findings the numbers of the row's advisories in the {@link AdvisoryList}
  * @param staleSince the date of the advisories if they are out of date; otherwise null
@@ -29,14 +28,12 @@ record ServiceRow(
     @Nullable LocalDate staleSince) {
 
   /**
-   * The number of days ahead for which an end of support is announced, as in the agent's notices.
+   * The page warns of an end of support that is at most this many days ahead, as the agent's
+   * notices do.
    */
   private static final int WARNING_DAYS = 90;
 
-  /**
-   * A service counts as silent if its last report is more than this many days old. Reports are
-   * daily, so a last report from yesterday is normal.
-   */
+  /** A service counts as silent if its last daily report is more than this many days old. */
   private static final int SILENT_AFTER_DAYS = 2;
 
   /**
@@ -113,10 +110,6 @@ record ServiceRow(
         : new Cell(Tone.WARNING, "none known on " + staleSince, checked());
   }
 
-  /**
-   * Returns a phrase that names the software which was checked against advisories, or an empty
-   * string if nothing was.
-   */
   String checked() {
     return labeled(
         "checked: ", names(software(), part -> part.verdict() != AffectedStatus.UNKNOWN));

@@ -9,17 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * The data from which {@code services.js} writes the CSV file of the services. Many services run
- * the same versions, so the texts about a combination of versions are stored only once.
+ * The data from which {@code services.js} writes the services' CSV file. Many services run the same
+ * versions, so each combination is stored only once.
  *
- * @param rows one entry for each row of the table, in the same order
+ * @param rows in the order of the page's table
  */
 record ServicesCsvData(List<Stack> stacks, List<Row> rows) {
 
   /**
-   * The texts about one combination of versions.
+   * The CSV cells about one combination of versions.
    *
-   * @param checked the software that was checked, which the file names after the advisories
+   * @param checked names the software that was checked against advisories; empty if no advisory was
+   * found
    */
   record Stack(
       String product,
@@ -29,11 +30,7 @@ record ServicesCsvData(List<Stack> stacks, List<Row> rows) {
       String advisories,
       String checked) {}
 
-  /**
-   * One row of the table.
-   *
-   * @param stack its index in {@link #stacks}
-   */
+  /** One row of the CSV file. {@code stack} is an index into {@link #stacks}. */
   record Row(String service, int stack, String lastDay) {}
 
   static ServicesCsvData of(List<ServiceRow> tableRows) {

@@ -18,11 +18,11 @@ record ServicesView(
     Services all, Figures figures, List<ServiceRow> rows, List<String> advisoryLines) {
 
   /**
-   * A tile at the top, with the number of services that have one risk.
+   * A tile above the table of services, with the number of services that have one risk.
    *
-   * @param unchecked the words after the number of services that could not be checked
+   * @param unchecked the label for the number of services that could not be checked
    * @param isStale whether the downloaded data is out of date, in which case good news is not shown
-   *     in green
+   * in green
    */
   record Top(
       String id, Services.RiskCounts answer, String words, String unchecked, boolean isStale) {
@@ -35,10 +35,6 @@ record ServicesView(
     }
   }
 
-  /**
-   * Returns the view model, or null if the figures have no services, as without {@code
-   * --own-fleet}.
-   */
   static @Nullable ServicesView of(Figures figures) {
     var all = figures.services();
     if (all == null) {
@@ -89,9 +85,8 @@ record ServicesView(
   }
 
   /**
-   * Returns the warning that unchecked software may be affected, which is shown if a search of the
-   * services finds nothing. It names no libraries, because a library that is checked in one service
-   * may run unchecked in another.
+   * Returns the warning, shown if a search of the services finds nothing, that some or all software
+   * was not checked for advisories. It names no libraries, because those differ between services.
    */
   String scope() {
     return rows.stream().allMatch(row -> row.checked().isEmpty())

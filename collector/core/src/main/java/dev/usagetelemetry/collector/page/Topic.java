@@ -19,7 +19,6 @@ import java.util.Set;
  */
 record Topic(String name, List<ChartView> charts) {
 
-  /** The id of the chart that the first screen shows next to the number of installations. */
   static final String TREND = "installations";
 
   private static final Set<String> OVER_TIME =
@@ -35,17 +34,11 @@ record Topic(String name, List<ChartView> charts) {
   private static final String USE = "Use";
   private static final String MORE = "More";
 
-  /**
-   * Returns the id of the first screen's chart of versions. For servers that the agent does not
-   * recognize, that is the chart of Java versions.
-   */
   static String versionsOf(ProductFigures product) {
     return Inventory.UNRECOGNIZED.contains(product.id()) ? JAVA : "version";
   }
 
-  /**
-   * Groups the charts that stand below a product's first screen into topics, keeping their order.
-   */
+  /** Groups the charts below a product's first screen into topics. */
   static List<Topic> of(Section section) {
     var product = section.product();
     Map<String, List<ChartView>> topics = new LinkedHashMap<>();
@@ -53,8 +46,8 @@ record Topic(String name, List<ChartView> charts) {
       topics.put(name, new ArrayList<>());
     }
     for (var chart : product.charts()) {
-      // Skip the two charts of the first screen, and the daily uses of a field that counts by name,
-      // which are drawn inside that field's card.
+      // Skip the charts that are drawn elsewhere: the two on the product's first screen, and the
+      // daily uses of a field that counts by name.
       if (PageCharts.tallyOverTime(chart, product).isEmpty()
           && !Set.of(TREND, versionsOf(product)).contains(chart.id())) {
         topics
@@ -70,8 +63,7 @@ record Topic(String name, List<ChartView> charts) {
   }
 
   /**
-   * Returns whether the topic is expanded when the page opens, which only the most important topic
-   * is.
+   * Returns whether the charts are always visible. Other topics are collapsed under their headings.
    */
   boolean isOpen() {
     return name.isEmpty();

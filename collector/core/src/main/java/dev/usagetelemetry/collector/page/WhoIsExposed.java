@@ -34,8 +34,9 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
   record Finding(Exposure.OfAdvisory advisory, String severity, Amount amount) {}
 
   /**
-   * Returns the rows of the table by state and severity. An empty group has no row. Severities with
-   * too few installations share one row, if the number of all affected ones is shown.
+   * Returns the rows of the table of installations by vulnerability status and severity, without
+   * empty groups. Severities with too few installations share one row, or have none if the number
+   * of affected installations is hidden.
    */
   List<Line> lines() {
     var few =
@@ -112,10 +113,6 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
     return String.join(", ", exposure.checked());
   }
 
-  /**
-   * Returns the sentence that says which advisories may be left out of the list, or an empty string
-   * if none can be.
-   */
   String unlisted() {
     if (exposure.advisories().size() == Exposure.MAX_LISTED) {
       return "Only the %s most severe advisories are listed. ".formatted(Exposure.MAX_LISTED);

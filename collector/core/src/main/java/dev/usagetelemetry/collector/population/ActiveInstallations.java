@@ -26,7 +26,7 @@ public final class ActiveInstallations {
 
   public enum CountingUnit {
     INSTALLATIONS,
-    /** Used if too many messages do not reveal which nodes form one installation. */
+    /** Figures count nodes if too many messages do not reveal their installation. */
     NODES;
 
     public String word() {
@@ -35,16 +35,16 @@ public final class ActiveInstallations {
   }
 
   /**
-   * The size of a group of active installations. Their number is a range, and may be a fraction,
-   * because a node whose ids do not identify its cluster counts as a share of one.
+   * The size of a group of active installations. The bounds may be fractions, because a node whose
+   * ids do not identify its cluster counts as a share of one.
    */
   public record Size(long nodes, double atLeast, double atMost) {}
 
   private record Sizes(Size all, Size shortLived, long unplaced) {}
 
   /**
-   * The largest share of nodes whose installation is unknown that still allows counting
-   * installations. Each such node may put that count off by one.
+   * Figures count installations only while the nodes whose installation is unknown number at most
+   * this fraction of all installations. Each such node may put the count off by one.
    */
   private static final double MAX_UNPLACED_SHARE = 0.05;
 
@@ -56,8 +56,9 @@ public final class ActiveInstallations {
       List.of("version", "components", "environment.javaVersion", "configuration.insecure");
 
   /**
-   * Step 1 selects the messages that may count. Where ids identify an installation across days,
-   * that is the latest message of each node still in it. Elsewhere it is every message.
+   * Step 1 selects the candidate messages for the active installations. Where ids identify an
+   * installation across days, that is the latest message of each node that still belongs to it.
+   * Elsewhere it is every message.
    */
   private static final SqlTemplate CANDIDATES =
       new SqlTemplate(
@@ -71,8 +72,8 @@ public final class ActiveInstallations {
 
   /**
    * Step 2 makes one row for each installation. The first four columns are its {@link
-   * Cohorts.Cohort}. Its interval is the 90-day period of its ids if they identify it and it is not
-   * short-lived, and otherwise its last day.
+   * Cohorts.Cohort} (its group of alike installations). {@code interval_start} is its last day, or
+   * for a long-lived installation with ids the first day of that 90-day id period.
    */
   private static final SqlTemplate INSTALLATIONS =
       new SqlTemplate(
@@ -87,8 +88,8 @@ public final class ActiveInstallations {
           """);
 
   /**
-   * Step 3 numbers the installations of each cohort, keeps as many as the cohort's {@link
-   * Cohorts.Quota} allows, and returns their nodes.
+   * Step 3 numbers the installations in each cohort (group of alike installations), keeps as many
+   * as its {@link Cohorts.Quota} allows, and returns their nodes.
    */
   private static final SqlTemplate MEMBERS =
       new SqlTemplate(
@@ -122,13 +123,14 @@ public final class ActiveInstallations {
     var all = latest;
     var earlier = latest.where("false");
     if (!members.where("_day < DATE '%s'".formatted(last)).isEmpty()) {
-      // Few nodes last reported before the last day. Copying their rows once saves each later
-      // query from opening six files.
+      // Few nodes sent their latest message before the last finished day. Copying their rows into
+      // memory saves each later query from opening six daily files.
       earlier = withMessages(messages, new DaySpan(week.from(), last.minusDays(1))).materialized();
       all = members.derive("FROM %s UNION ALL BY NAME FROM %s".formatted(latest, earlier));
     }
     this.nodes = all.where("_counted");
-    // The last finished day counts in full, so its large file rarely has to be read for the rest.
+    // Nodes of the last finished day are nearly always counted as active, so that day's large file
+    // is read for uncounted nodes only if it has any.
     var allAreEarlier =
         members.where("NOT _counted AND _day >= DATE '%s'".formatted(last)).isEmpty();
     this.uncounted = (allAreEarlier ? earlier : all).where("NOT _counted");
@@ -206,7 +208,6 @@ public final class ActiveInstallations {
             .formatted(messages.stored(days), members, Messages.NODE));
   }
 
-  /** Returns the stored days that belong to the last 7 days. */
   public DaySpan week() {
     return week;
   }
@@ -216,16 +217,13 @@ public final class ActiveInstallations {
     return nodes;
   }
 
-  /**
-   * Returns only the columns {@code _day} and {@code _node} of each active node's latest message.
-   */
   public Relation keys() {
     return members.derive("SELECT _day, _node FROM %s WHERE _counted".formatted(members));
   }
 
   /**
-   * Returns the nodes of the week's short-lived installations that are not counted as active. These
-   * nodes are in no total, and have the same columns as {@link #nodes}.
+   * Returns the nodes of the week's short-lived installations that are left out of the active
+   * total, with the same columns as {@link #nodes}.
    */
   public Relation uncounted() {
     return uncounted;
@@ -240,7 +238,6 @@ public final class ActiveInstallations {
         .formatted(members);
   }
 
-  /** Returns the size of all active installations, including the short-lived ones. */
   public Size all() {
     return sizes.all();
   }
@@ -250,8 +247,8 @@ public final class ActiveInstallations {
   }
 
   /**
-   * Returns the unit of the figures: installations if nearly every node's installation is known,
-   * and otherwise nodes.
+   * Returns the unit of the figures: installations, or nodes if no installation is active or too
+   * many nodes cannot be assigned to one.
    */
   public CountingUnit among() {
     return all().atMost() > 0 && sizes.unplaced() <= MAX_UNPLACED_SHARE * all().atMost()

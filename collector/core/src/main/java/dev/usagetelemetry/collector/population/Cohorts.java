@@ -34,9 +34,10 @@ final class Cohorts {
   /**
    * A group of installations or nodes that are alike in versions, security and rough size.
    *
-   * @param isLinked whether the members have ids that identify them across days
+   * @param isLinked whether ids identify the members across days
    * @param looksShortLived whether they were seen only once, in their first day of uptime
-   * @param interval the day on which they last reported, or the first day of that period of ids
+   * @param interval the day of their last report, or for long-lived members with ids the first day
+   * of that 90-day id period
    */
   record Cohort(boolean isLinked, boolean looksShortLived, LocalDate interval, long kind) {}
 
@@ -44,17 +45,20 @@ final class Cohorts {
    * The number of installations or nodes in a cohort (a group with the same versions and rough
    * size).
    *
-   * @param inSecondDay those that no id identifies and that had been up for one to two days
-   * @param absent those that had stopped reporting before the last day of the previous 90-day ids
+   * @param inSecondDay those that no id identifies across days and that had been up for one to two
+   * days
+   * @param absent those whose last report is older than the day before all ids last changed
    */
   record Size(Cohort cohort, long all, long inSecondDay, long absent) {}
 
   /**
-   * How many members of a cohort the figures use. Each number includes the one before it.
+   * How many members of a cohort (a group of alike installations) the figures use. Each number
+   * includes the one before it.
    *
-   * @param lasting the members that count as active and not short-lived
-   * @param counted the members that count as active
-   * @param listed the members that are checked for risks, which includes all short-lived ones
+   * @param lasting the active members that are not short-lived
+   * @param counted the active members
+   * @param listed the members that are checked for risks, including short-lived ones that are not
+   * active
    */
   record Quota(Cohort cohort, long lasting, long counted, long listed) {}
 
@@ -104,8 +108,8 @@ final class Cohorts {
     }
 
     /**
-     * Returns the interval up to {@code latest} that has the most installations, the later one in a
-     * tie.
+     * Returns the first day of the interval with the most installations, up to and including {@code
+     * latest}. The later interval wins a tie.
      */
     LocalDate busiestUntil(LocalDate latest) {
       var busiest = latest;
@@ -119,10 +123,10 @@ final class Cohorts {
   private record Fleet(Week lasting, Week shortLived) {}
 
   /**
-   * The installations that count for a week, after its latest day or period was filled up to the
-   * size of its busiest one.
+   * A week's installations, after those of its latest interval (a day, or the days with the same
+   * ids) were filled up to the number in its busiest interval.
    *
-   * @param counted all of the latest day or period, plus those taken from the busiest
+   * @param counted all of the latest interval, plus those taken from the busiest
    * @param substitutes servers that look short-lived, but are taken for restarts of missing ones
    */
   private record TopUp(Week counted, KindCounts substitutes) {}
@@ -148,15 +152,15 @@ final class Cohorts {
   }
 
   /**
-   * Returns how many members of each cohort (group of alike installations) count as active. Either
-   * all or none of the cohorts must have ids that identify them across days.
+   * Returns how many members of each cohort (group of alike installations) count as active. All
+   * cohorts must agree in {@code isLinked}, which says whether ids identify them across days.
    *
    * @param latest the latest days within which no long-lived installation is counted twice
    */
   private static List<Quota> quotas(
       List<Size> sizes, Fleet seen, DaySpan latest, LocalDate lastDay) {
-    // Within a single day, a long-lived server that has just restarted looks short-lived. Such
-    // servers are the first to replace the long-lived ones that are missing on the last day.
+    // A long-lived server that has just restarted looks short-lived, so such servers are the first
+    // to replace long-lived ones that are missing on the last day.
     var mayHaveRestarted =
         latest.from().equals(lastDay) ? seen.shortLived.on(lastDay) : KindCounts.EMPTY;
     var lasting = topUp(seen.lasting, latest.from(), mayHaveRestarted);
@@ -192,9 +196,9 @@ final class Cohorts {
   }
 
   /**
-   * Counts the installations that have lasting ids, and adds {@code returners} to the days before
-   * all ids changed. Those have reported only after the change, like a laptop, and are assumed to
-   * run the same versions as others that skip days.
+   * Counts the installations whose ids survive a restart, and adds {@code returners} to the days
+   * before all ids changed. Returners are old installations, such as laptops, that reported only
+   * after the change. They are assumed to run the same versions as others that skip days.
    */
   private static Fleet withReturners(List<Size> sizes, LocalDate change, long returners) {
     var beforeChange =
@@ -220,9 +224,9 @@ final class Cohorts {
   }
 
   /**
-   * Counts the nodes without lasting ids. On days before {@code lastDay}, it drops those that only
-   * looked short-lived: processes still up on the next day, and restarts of servers that the
-   * busiest day already counts.
+   * Counts the nodes that no id identifies across days. For days before {@code lastDay}, it leaves
+   * out those that only looked short-lived: processes still up on the next day, and restarts of
+   * servers that the busiest day already counts.
    */
   private static Fleet withoutRestarts(List<Size> sizes, LocalDate lastDay) {
     var seen = asSeen(sizes);
@@ -238,10 +242,12 @@ final class Cohorts {
   }
 
   /**
-   * Counts all installations of the week's latest day or period, and adds missing ones from its
-   * busiest until the total is as high as there.
+   * Takes all installations of the week's latest interval (a day, or the days with the same ids),
+   * and makes up any shortfall against its busiest interval with the kinds of installations that
+   * are missing.
    *
-   * @param available installations that may replace a missing one with the same versions and size
+   * @param available installations that are used first to replace missing ones of the same versions
+   * and size
    */
   private static TopUp topUp(Week week, LocalDate latest, KindCounts available) {
     var busiest = week.busiestUntil(latest);
@@ -254,9 +260,9 @@ final class Cohorts {
   }
 
   /**
-   * Adds the installations of the unfinished day. That day lacks every node whose report is not yet
-   * due, so it replaces nobody. Its installations may be the same as the counted ones of their
-   * kind, so only the surplus is added.
+   * Adds today's installations to those counted on the finished days. Today lacks the reports that
+   * are not yet due, so it removes nobody. Where today's installations may be already counted ones
+   * with the same versions and size, only the surplus is added.
    */
   private static Fleet plusToday(
       Fleet counted, Fleet seen, KindCounts restarted, DaySpan latest, LocalDate lastDay) {
@@ -265,8 +271,8 @@ final class Cohorts {
     if (today == null) {
       return counted;
     }
-    // Unless all ids changed today, an installation that ids identify is not counted twice, so only
-    // short-lived ones can be duplicates.
+    // These counted installations may reappear in today's messages without being recognized: the
+    // short-lived ones, and also the long-lived ones unless their ids are still valid today.
     var mayBeTheSame =
         latest.contains(today)
             ? counted.shortLived.total()

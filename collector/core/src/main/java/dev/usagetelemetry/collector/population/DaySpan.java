@@ -31,7 +31,6 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return new DaySpan(from, from.plusDays(DAYS_OF_IDS - 1L));
   }
 
-  /** Splits this span at each day on which the agents' ids change. */
   public List<DaySpan> byIds() {
     return split(day -> ofIds(day).to().plusDays(1));
   }
@@ -70,8 +69,8 @@ public record DaySpan(LocalDate from, LocalDate to) {
   }
 
   /**
-   * Returns a bit mask of this span's days, in which bit 0 stands for {@code first}. That day must
-   * not be later than the start of this span.
+   * Returns a bit mask of this span's days, in which bit 0 is the day {@code first}. That day must
+   * not be after the span's start.
    */
   public BigInteger bits(LocalDate first) {
     return BigInteger.ONE
@@ -88,14 +87,10 @@ public record DaySpan(LocalDate from, LocalDate to) {
     return from.datesUntil(to.plusDays(1)).toList();
   }
 
-  /** Returns the last days of this span, or the whole span if it is shorter. */
   public DaySpan last(int days) {
     return days() < days ? this : until(to, days);
   }
 
-  /**
-   * Formats this span for use in a sentence: "on 2026-11-27", or "from 2026-11-21 to 2026-11-27".
-   */
   public String words() {
     return days() == 1 ? "on " + to : "from %s to %s".formatted(from, to);
   }

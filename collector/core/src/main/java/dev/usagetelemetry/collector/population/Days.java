@@ -18,14 +18,13 @@ public interface Days {
     LocalDate day();
   }
 
-  /** Computes result rows from the messages in a span of days. */
   interface Reader<T> {
     List<T> read(DaySpan span) throws SQLException;
   }
 
   /**
-   * Returns the messages of a span. Reading them costs more the longer the span is, so callers
-   * should pass only recent days.
+   * Returns the messages of a span. Long spans are expensive, so callers should pass only recent
+   * days.
    */
   Relation during(DaySpan span) throws SQLException;
 
@@ -41,8 +40,8 @@ public interface Days {
   }
 
   /**
-   * Returns the rows that {@code reader} computes for a span. An implementation may cache each
-   * day's rows separately, under the key {@code query}.
+   * Returns the rows that {@code reader} computes. An implementation may cache each day's rows
+   * under the key {@code query}.
    */
   default <T extends Daily> List<T> daily(
       Class<T> type, DaySpan span, String query, Reader<T> reader) throws SQLException {

@@ -30,7 +30,9 @@ import java.util.stream.Stream;
  */
 public final class FeatureUsers {
 
-  /** Step 1 gives each message a bit mask of the spans that contain its day. */
+  /**
+   * Step 1 gives each message a bit mask that says which of the requested spans of days contain it.
+   */
   private static final SqlTemplate MESSAGES =
       new SqlTemplate(
           """
@@ -57,8 +59,8 @@ public final class FeatureUsers {
           """);
 
   /**
-   * An SQL aggregate that says in which spans of days a feature was used. The lower 32 bits are the
-   * spans with a message that shows no use, and the upper bits those with a use.
+   * An SQL aggregate that says in which spans of days a feature was used. Bit n is set if span n
+   * has a message that reports no use, and bit 32 + n if it has one that reports a use.
    */
   private static final String ANSWER = "bit_or(in_spans << 32 * (%s)::TINYINT)";
 
@@ -100,8 +102,9 @@ public final class FeatureUsers {
   private record Key(int feature, int span) {}
 
   /**
-   * A time within which nobody is counted twice: the 90 days in which ids stay the same for
-   * long-lived installations with ids, and one day for all others. Both are numbered from 1970.
+   * An interval within which no installation is counted twice: a 90-day id period for long-lived
+   * installations whose ids survive a restart, and one day for all others. {@code number} counts
+   * such intervals since 1970.
    */
   private record Interval(boolean isLinked, boolean isLasting, long number) {
 
@@ -133,8 +136,8 @@ public final class FeatureUsers {
     var read =
         new DaySpan(spans.stream().map(DaySpan::from).min(LocalDate::compareTo).orElse(last), last);
     var isNodes = active.among() == CountingUnit.NODES;
-    // No installation is recognized after its ids change, so the periods of ids are read one by
-    // one, which saves memory.
+    // All ids change every 90 days, and no installation is recognized afterward. So these periods
+    // are read one by one, which saves memory.
     for (var ids : read.byIds()) {
       var view = messages.during(ids);
       var rows =
@@ -172,8 +175,10 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns the users of a feature. Both the feature's index and the span refer to the lists that
-   * were passed to the constructor.
+   * Returns the users of a feature in a span of days.
+   *
+   * @param feature an index into the constructor's features
+   * @param span one of the constructor's spans
    */
   public Users of(int feature, DaySpan span) {
     var users = busiest(rows(feature, span).stream(), span);
@@ -185,18 +190,17 @@ public final class FeatureUsers {
               : active.all().atMost();
       return users.scaledTo(total);
     }
-    // A span that includes the last week must not show fewer users than that week.
+    // A span that includes the last 7 days must not show fewer users than those days alone.
     return span.contains(week) && spans.contains(week) ? users.max(of(feature, week)) : users;
   }
 
-  /** Returns the users of a feature that are short-lived installations. */
   public Users.Part shortLived(int feature, DaySpan span) {
     return busiest(rows(feature, span).stream().filter(Found::isShortLived), span).using();
   }
 
   /**
-   * Returns the short-lived users of the last 7 days that are not counted as active, on the day
-   * that had most of them.
+   * Returns a feature's short-lived users in the last 7 days that are left out of the active total,
+   * counted on the day that had most of them.
    */
   public Users.Part uncounted(int feature) {
     var others = rows(feature, active.week()).stream().filter(row -> !row.isCounted());
@@ -204,9 +208,9 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns the user counts of the 90-day id period with the most users, plus those of the busiest
-   * day for nodes without lasting ids. Periods are not added up, because an installation would
-   * count once with its old ids and once with its new ids.
+   * Returns the user counts of the busiest 90-day id period, plus those of the busiest day for
+   * nodes that no id identifies across days. Adding up periods would count an installation with
+   * both its old and its new ids.
    */
   private Users busiest(Stream<Found> rows, DaySpan span) {
     var isWeek = span.equals(active.week());
@@ -227,8 +231,8 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns the user counts of the long-lived installations with lasting ids, plus those of all
-   * others on the day on which they had the most users.
+   * Adds the user counts of long-lived installations whose ids survive a restart to those of the
+   * busiest day for all others, which cannot be recognized across days.
    */
   private static Users atATime(List<Found> rows) {
     var largest = new HashMap<Boolean, Users>();
@@ -239,8 +243,8 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns whether a feature has users in several intervals that no id links. These users may or
-   * may not be the same, so their count is only a lower bound.
+   * Returns whether a feature has users on several days, or in several id periods, that no id
+   * connects. They may or may not be the same users, so their count is a lower bound.
    */
   public boolean isLowerBound(int feature, DaySpan span) {
     var intervals =
@@ -255,8 +259,8 @@ public final class FeatureUsers {
   }
 
   /**
-   * Returns whether, in this span, some installation sent no message with the feature's field. A
-   * node that no id assigns to an installation is judged by each message alone.
+   * Returns whether some installation never sent the feature's field in this span. If nodes are not
+   * grouped into installations, one message without the field is enough.
    */
   public boolean hasSilent(int feature, DaySpan span) {
     return rows(feature, span).stream()

@@ -58,8 +58,8 @@ final class KindCounts {
   }
 
   /**
-   * Selects up to {@code wanted} installations. Each kind first gets one place, so that a rare kind
-   * is not lost. The remaining places are divided in proportion to the counts.
+   * Selects up to {@code wanted} installations, roughly in proportion to the count of each kind.
+   * Each kind first gets one place while places last, so that a rare kind is not lost.
    */
   KindCounts take(long wanted) {
     var taken = new TreeMap<Long, Long>();

@@ -18,43 +18,38 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of a product's messages that assigns each message to its installation. A message is
- * <em>linked</em> if ids that survive a restart identify its installation. Besides the stored
- * columns, a row has these:
- *
+ * A view of a product's messages that assigns each to its installation. A message is
+ * <em>linked</em> if ids that survive a restart identify its installation. The view adds these
+ * columns:
  * <ul>
- *   <li>{@code _linked}: whether the message is linked. If not, nothing connects the message with
- *       another day.
- *   <li>{@code _installation}: a number for the installation, valid until the ids change. An
- *       unlinked message has a number of its own.
- *   <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at
- *       least and at most. That is 1 for a linked cluster, and 1/3 for an unlinked node of a
- *       cluster of three.
- *   <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a
- *       lower bound of their installations.
- *   <li>{@code _slot}: one of {@link #SLOTS} small numbers for a linked cluster, or NULL. The
- *       number of different slots, plus the shares of the nodes without a slot, is a lower bound
- *       too, and is exact up to that many clusters. Unlike an exact distinct count, it costs little
- *       more than a sum.
- *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
- *       seen on no other day. Soon after a change of ids, {@link Returners} are exempt.
- *   <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
- *   <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
- *   <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with
- *       these ids.
- *   <li>{@code _began}: whether that node had been up for less than a day on its first day.
- *   <li>{@code _current_day}: the last day of a linked node that still belongs to its installation,
- *       and NULL for a node that has left.
+ * <li>{@code _linked}: if false, nothing connects the message with another day.
+ * <li>{@code _installation}: a number for the installation, valid until the ids change. An unlinked
+ * message has its own.
+ * <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at least
+ * and at most: 1 for a linked cluster, and 1/3 for an unlinked node of a cluster of three.
+ * <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a lower
+ * bound of their installations.
+ * <li>{@code _slot}: one of {@link #SLOTS} buckets for a linked cluster, or NULL. The number of
+ * distinct slots plus the shares of nodes without a slot is a cheap lower bound too, which is exact
+ * up to that many clusters.
+ * <li>{@code _short_lived}: whether the installation had been up for less than a day, and was seen
+ * on no other day. {@link Returners} are exempt.
+ * <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
+ * <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
+ * <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with these
+ * ids.
+ * <li>{@code _began}: whether that node had been up for less than a day on its first day.
+ * <li>{@code _current_day}: the last day of a linked node, or NULL if it has left its installation.
  * </ul>
  */
 public final class Messages {
 
-  /** The number of days after its last report for which an installation counts as active. */
+  /** An installation counts as active if it has reported within this many days. */
   public static final int ACTIVE_DAYS = 7;
 
   /**
-   * The number of days for which figures read single messages. Older days are read only as cached
-   * summaries.
+   * The number of recent days for which figures examine single messages. Longer histories use
+   * cached summaries.
    */
   public static final int RECENT = 90;
 
@@ -70,12 +65,11 @@ public final class Messages {
    */
   public static final String NODE = Links.key("node, " + ServiceColumns.SERVICE);
 
-  /** An SQL condition that is true if a message's server had been up for less than a day. */
   static final String IS_IN_FIRST_DAY = "coalesce(uptime < 86400, false)";
 
   /**
    * Joins each message with its node in the {@link Roster}. A message whose ids do not identify its
-   * installation finds no row there, and uses what the message itself reveals.
+   * installation falls back to its own values.
    */
   private static final SqlTemplate VIEW =
       new SqlTemplate(
@@ -95,8 +89,8 @@ public final class Messages {
           """);
 
   /**
-   * Lists the nodes that had been up for a day and reported in the week before the last day, with
-   * today's ids, but are in none of the latest messages.
+   * Lists the nodes that have gone silent: they reported with a day of uptime or more in the week
+   * before the last finished day, but not since. Days before the latest change of ids are ignored.
    */
   private static final SqlTemplate SILENT_NODES =
       new SqlTemplate(
@@ -140,22 +134,24 @@ public final class Messages {
     return product;
   }
 
-  /** Returns the stored days that are over, or today if no other day is stored. */
+  /**
+   * Returns the span from the first to the last stored day before today, or today if no other day
+   * is stored.
+   */
   public DaySpan span() {
     return span;
   }
 
   /**
-   * Returns the days that the figures show: the stored days that are over, and today if an
-   * unfinished day may be shown.
+   * Returns the stored days that the figures show, which may include the unfinished current day.
    */
   public DaySpan shown() {
     return shown;
   }
 
   /**
-   * Returns the day from which "the last 7 days" count back. That is normally yesterday. It is the
-   * last stored day if the product has been silent for over a week or has only today's messages.
+   * Returns the last day of "the last 7 days": yesterday, or the last stored day if the product has
+   * been silent for over a week or has only today's messages.
    */
   public LocalDate end() {
     return end;
@@ -170,9 +166,9 @@ public final class Messages {
   }
 
   /**
-   * Returns the latest day of a span whose messages cannot be read. If the span touches the first
-   * or the last readable day, an unreadable day may have cut it short, so the search then extends
-   * beyond that end.
+   * Returns the latest unreadable day in a span, if any. Where the span reaches the first or the
+   * last readable day, the search extends beyond it, because unreadable days may have cut the span
+   * short.
    */
   public Optional<LocalDate> lastGap(DaySpan days) {
     var from = days.from().isAfter(span.from()) ? days.from() : days.to().minusDays(RECENT);
@@ -188,23 +184,26 @@ public final class Messages {
     return new DaySpan(end.minusDays(days - 1L), shown.to()).and(shown).orElseThrow();
   }
 
-  /** Returns today's date if the figures show that unfinished day in addition to a finished day. */
+  /**
+   * Returns today's date if the figures show that unfinished day in addition to finished days, and
+   * otherwise empty.
+   */
   public Optional<LocalDate> today() {
     return Optional.of(shown.to()).filter(span.to()::isBefore);
   }
 
   /**
-   * Returns whether each node of a cluster counts as an equal share of it. If not, only the leader
-   * counts for the cluster.
+   * Returns whether each node of a cluster counts as an equal share of it. If not, leaders count
+   * for the cluster and followers do not.
    */
   public boolean arePeers() {
     return identity.hasPeers();
   }
 
   /**
-   * Counts the nodes that had been up for a day and reported in the week before the last day, but
-   * have not reported since. Returns an empty value if no id links these days, as on the day on
-   * which ids change.
+   * Counts the nodes that reported with a day of uptime or more in the week before the last
+   * finished day, but not since. Returns empty if ids cannot show that, as just after all ids have
+   * changed.
    */
   public OptionalLong silentNodes() throws SQLException {
     var last = span.to();
@@ -224,8 +223,8 @@ public final class Messages {
   }
 
   /**
-   * Returns the stored messages of the last 7 days, but only the latest message of each node that
-   * has an id. Clones that share an id are separate nodes if their service labels differ.
+   * Returns the messages of the last 7 days, but only the latest of each node that has an id.
+   * Clones with different service labels are separate nodes.
    */
   public Relation latestOfEachNode() throws SQLException {
     var week = stored(lastDays(ACTIVE_DAYS));
@@ -235,23 +234,22 @@ public final class Messages {
   }
 
   /**
-   * Returns a span's messages as they are stored, without the columns about their installation,
-   * which is cheaper to read.
+   * Returns a span's messages without the added columns about their installation, which is cheaper.
    */
   public Relation stored(DaySpan days) throws SQLException {
     return source.during(days);
   }
 
-  /** Returns the messages of a span, with added columns that assign each to its installation. */
   public Relation during(DaySpan days) throws SQLException {
     var parts = new ArrayList<String>();
     for (var part : days.byIds()) {
       var roster = roster(part.from());
-      // Gossip (a node's list of peers) is slow to read, and needed only for a message that has ids
-      // which do not identify its installation.
+      // A node's list of peers (gossip) is slow to read, and needed only if its ids do not identify
+      // its installation.
       var unlinked = roster.hasUnlinkedIds() ? identity : identity.withoutGossip();
-      // Among equal peers, ids identify a node's installation in all its messages or in none.
-      // Elsewhere a node may change its role, so each message is checked.
+      // If all nodes of a cluster are equal peers, ids identify a node's installation in all its
+      // messages or in none. In clusters with leaders, that depends on the node's changing role, so
+      // each message is checked.
       var mayBeLinked = identity.hasPeers() ? "true" : identity.isLinked();
       parts.add(
           VIEW.with("messageKey", Links.key("node, day"))
@@ -280,9 +278,9 @@ public final class Messages {
   }
 
   /**
-   * Returns the installations that are expected to look short-lived only because all ids have
-   * changed. There are none for days before the latest change, whose history is long enough to
-   * recognize long-lived installations.
+   * Estimates the long-lived installations that look short-lived only because all ids have changed.
+   * Earlier id periods need no estimate, because their history is long enough to recognize such
+   * installations.
    */
   Returners returners(DaySpan days) throws SQLException {
     if (!identity.hasLastingIds() || !DaySpan.ofIds(span.to()).contains(days.from())) {
@@ -344,11 +342,10 @@ public final class Messages {
   }
 
   /**
-   * Runs a query on the table {@code installations}, which has a row for each installation with
-   * lasting ids ({@link Roster}), and returns its rows.
+   * Runs a query on the table {@code installations}, which has a row for each installation whose
+   * ids survive a restart ({@link Roster}).
    *
-   * @param days a span within one 90-day period of ids that begins with that period's first stored
-   *     day
+   * @param days a span within one 90-day id period, beginning with that period's first stored day
    */
   public <T> List<T> ofInstallations(Class<T> type, DaySpan days, String query)
       throws SQLException {
@@ -360,8 +357,8 @@ public final class Messages {
   }
 
   /**
-   * Returns the SQL that defines this view. It is a part of each cache key, so that rows from
-   * another definition are not reused.
+   * Returns the SQL that defines this view, for cache keys, so that rows from another definition
+   * are not reused.
    */
   private String definition() {
     return String.join(

@@ -18,7 +18,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads a product's days from their Parquet files, and opens only the files that a query needs. */
+/**
+ * Reads a product's messages from its Parquet files, one for each day, and opens the files on
+ * demand.
+ */
 public final class PackedMessages implements Days {
 
   /**
@@ -40,7 +43,6 @@ public final class PackedMessages implements Days {
     this.files = new TreeMap<>(files);
   }
 
-  /** Indexes Parquet files by the date in their names. */
   public static NavigableMap<LocalDate, Path> byDay(List<Path> files) {
     var days = new TreeMap<LocalDate, Path>();
     files.forEach(
@@ -51,11 +53,11 @@ public final class PackedMessages implements Days {
   }
 
   /**
-   * Removes the files of days after today, which only a wrong clock can have stored, and the
-   * products that have no other file. A message of such a day would stay its node's latest until
-   * that day arrives.
+   * Returns the files without those dated after today, which only a wrong clock can have stored,
+   * and without products that have no other file. A message from the future would stay its node's
+   * latest until that day.
    *
-   * @param files Parquet files by the id of their product
+   * @param files Parquet files by product id
    */
   public static Map<String, List<Path>> withoutFuture(
       Map<String, List<Path>> files, LocalDate today) {
@@ -67,7 +69,8 @@ public final class PackedMessages implements Days {
   }
 
   /**
-   * Returns the product's messages, in which the days before {@code today} count as finished.
+   * Returns a view of all the product's messages, in which the days before {@code today} count as
+   * finished.
    *
    * @param source this object, or a cache around it
    */
@@ -82,8 +85,8 @@ public final class PackedMessages implements Days {
   }
 
   /**
-   * Returns the messages of a span. The result has a column for each field of the product, even if
-   * the files lack it, so the same SQL works for all days.
+   * Returns the messages of a span, with a column for each field of the product even if the files
+   * lack it, so that the same SQL works for all days.
    */
   @Override
   public Relation during(DaySpan span) throws SQLException {
@@ -93,8 +96,7 @@ public final class PackedMessages implements Days {
     }
     var period = DaySpan.ofIds(wanted.lastKey());
     var read = period.contains(wanted.firstKey()) && isSmall(in(period)) ? in(period) : wanted;
-    // The rows are filtered in any case, because a file that somebody has renamed contains other
-    // days.
+    // Always filter the rows by day, because a renamed file contains other days than its name says.
     return view(read)
         .where(
             "day BETWEEN DATE '%s' AND DATE '%s'".formatted(wanted.firstKey(), wanted.lastKey()));

@@ -25,21 +25,23 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
   static final Returners NONE = new Returners(Map.of(), 0);
 
   /**
-   * Two weeks after all ids have changed, nearly every long-lived installation has been seen twice.
+   * The correction for changed ids ends after this many days, when nearly every long-lived
+   * installation has been seen twice with its new ids.
    */
   private static final int MAX_DAYS = 14;
 
   private static final int WEEK = 7;
 
   /**
-   * The number of installations that share one pattern of reporting days. The mask {@code days} has
-   * a bit for each day with a report, and {@code oldDays} only for reports after a day of uptime.
+   * The number of installations that reported on the same days. The mask {@code days} has a bit for
+   * each day with a report, and {@code oldDays} for each day with a report from a node that had
+   * been up for at least a day.
    */
   private record Attendance(long days, long oldDays, boolean wasSeenEarlier, long installations) {}
 
   /**
-   * The number of days in the bit masks of {@link Attendance}: the two weeks that are estimated,
-   * and one more week in case days are missing.
+   * The number of days before a change of ids whose reports are examined: two weeks, and one more
+   * in case days are missing.
    */
   private static final int WINDOW = MAX_DAYS + WEEK;
 
@@ -56,8 +58,9 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
           """);
 
   /**
-   * Makes the estimate from the days before the latest change of ids. Returns {@link #NONE} if that
-   * change was more than two weeks ago, or if too few earlier days are stored.
+   * Estimates how many long-lived installations look short-lived because all ids have changed.
+   * Returns {@link #NONE} if the change was more than two weeks ago, or if too few earlier days are
+   * stored.
    */
   static Returners of(Messages messages) throws SQLException {
     var change = DaySpan.ofIds(messages.span().to()).from();
@@ -73,8 +76,9 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
             before,
             ATTENDANCE.with("skippedDays", before.days() - window.days()).sql());
     var stored = rows.stream().mapToLong(Attendance::days).reduce(0, (some, more) -> some | more);
-    // The same weekdays give the best estimate. After an outage, or with a short history, only the
-    // last days before the change may be stored.
+    // The estimate uses days before all ids changed, preferably the same weekdays as those since
+    // the change. After an outage, or with a short history, it falls back to the last days before
+    // the change.
     var weeks = (bridged + WEEK - 1) / WEEK * WEEK;
     for (int ago : List.of(weeks, weeks + WEEK, bridged)) {
       var first = window.days() - ago;

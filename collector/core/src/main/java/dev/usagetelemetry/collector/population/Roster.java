@@ -70,9 +70,9 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
           """);
 
   /**
-   * Step 3 marks the installations that were seen only once, in their first day of uptime, unless
-   * they are taken for {@link Returners}. Today is ignored, so that a finished day's number does
-   * not change while today's messages arrive.
+   * Step 3 marks an installation as short-lived if it was seen only once, in its first day of
+   * uptime, unless it is taken for an old one with new ids ({@link Returners}). Today is ignored,
+   * so that a finished day's count does not change as messages arrive.
    */
   private static final SqlTemplate SHORT_LIVED =
       new SqlTemplate(
@@ -87,9 +87,9 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
           """);
 
   /**
-   * Picks, from the installations seen on one day only, as many as are expected to be old ones with
-   * new ids ({@link Returners}). Among equal weights, one that has reported again today comes
-   * first.
+   * An SQL condition that picks, from the installations seen on one day only, as many as are
+   * expected to be old ones with new ids ({@link Returners}). Among equal weights, one that has
+   * reported again today comes first.
    */
   private static final SqlTemplate IS_RETURNER =
       new SqlTemplate(
@@ -114,7 +114,7 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
           FROM ${nodes} n JOIN ${installations} i USING (installation) ORDER BY least_node, node
           """);
 
-  /** The SQL that defines a roster, for use in cache keys. */
+  /** The SQL of all queries in this class, for use in cache keys. */
   static final String DEFINITION =
       NODES.text()
           + INSTALLATIONS.text()
@@ -123,7 +123,8 @@ record Roster(Relation installations, Relation nodes, boolean hasUnlinkedIds) {
           + MEMBERS.text();
 
   /**
-   * Builds the roster from the messages of one period of ids.
+   * Builds the tables of nodes and installations from the messages of one 90-day period in which
+   * ids stay the same.
    *
    * @param lastClosed the last day that is over
    */

@@ -36,8 +36,8 @@ public record Users(Part all, Part reporting, Part users) {
     }
 
     /**
-     * Multiplies the size by {@code factor}. The lower bound of the installations is only ever
-     * scaled down, because it decides whether a group is large enough to be shown.
+     * Multiplies the size by {@code factor}. The field {@code installations} is only scaled down,
+     * because it decides whether a group is large enough to be shown.
      */
     Part times(double factor) {
       return new Part(seen, size * factor, installations * Math.min(1, factor));
@@ -61,9 +61,9 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /**
-   * Scales these counts so that all installations add up to {@code total}, from which they differ
-   * only if ids do not link all days. The users are scaled up only if everybody who reports the
-   * field is a user.
+   * Scales the counts so that the size of {@code all} equals {@code total}. The two differ only if
+   * ids do not link all days. The users are never scaled up if some installation reports that it
+   * does not use the feature.
    */
   Users scaledTo(double total) {
     var factor = all.size == 0 || Math.abs(all.size - total) < 1e-6 ? 1 : total / all.size;
@@ -72,16 +72,15 @@ public record Users(Part all, Part reporting, Part users) {
   }
 
   /**
-   * Returns the installations that use the feature, rounded to a whole number. If any was seen
-   * without a use, the result stays at least 1 below those that report the feature, so that "some"
-   * never becomes "all".
+   * Returns the feature's users, with their size rounded. If any installation reports no use, the
+   * size stays at least 1 below that of {@code reporting}, so that rounding never turns "some" into
+   * "all".
    */
   public Part using() {
     var most = reporting.count() - (users.seen < reporting.seen ? 1 : 0);
     return new Part(users.seen, (double) Math.min(users.count(), most), users.installations);
   }
 
-  /** Returns whether any message has the feature's field. */
   public boolean isReported() {
     return reporting.seen > 0;
   }

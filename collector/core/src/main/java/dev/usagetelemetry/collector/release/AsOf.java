@@ -10,16 +10,16 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The date up to which a source of advisories or of support dates is current.
+ * The date up to which a source of advisories or support dates is current.
  *
- * @param isDownload false for a file that the user maintains. Such a file changes only when there
- *     is news, so its age is no sign of a fault
+ * @param isDownload false for a file that the user maintains, which never goes stale because it
+ * changes only when there is news
  */
 public record AsOf(Path source, LocalDate day, boolean isDownload) {
 
   /**
-   * The age after which a download is stale. OSV and endoflife.date change on most days, but a
-   * daily download job may fail over a long weekend.
+   * A download is stale if it is more than this many days old. OSV and endoflife.date change on
+   * most days, but a daily download may fail over a long weekend.
    */
   public static final int MAX_AGE_DAYS = 7;
 
@@ -28,16 +28,12 @@ public record AsOf(Path source, LocalDate day, boolean isDownload) {
     return LocalDate.ofInstant(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
   }
 
-  /**
-   * Returns the source that dates the whole set: the oldest download, or the oldest file if none is
-   * a download.
-   */
+  /** Returns the oldest download, or the oldest source if none is a download. */
   public static Optional<AsOf> oldest(Collection<AsOf> all) {
     return all.stream()
         .min(Comparator.comparing((AsOf each) -> !each.isDownload).thenComparing(AsOf::day));
   }
 
-  /** Returns whether this source is a download that is too old and should be renewed. */
   public boolean isStale(LocalDate today) {
     return isDownload && day.plusDays(MAX_AGE_DAYS).isBefore(today);
   }

@@ -25,7 +25,10 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
       Pattern.compile(
           "((release|ga|initial release) )?date|(released|published|available)( on| at| since)?|ga|since|release");
 
-  /** Parses a header row, or returns empty if the cells are not column names. */
+  /**
+   * Parses a table's header row. Returns empty if no cell names a version column, or if any cell
+   * contains a digit.
+   */
   static Optional<ColumnNames> of(List<String> cells) {
     var names =
         cells.stream().map(ColumnNames::words).collect(Collectors.toCollection(ArrayList::new));
@@ -38,10 +41,6 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
     return version < 0 ? Optional.empty() : Optional.of(columns);
   }
 
-  /**
-   * Normalizes a column name: both {@code releaseDate} and {@code Release_Date} become {@code
-   * release date}.
-   */
   private static String words(String name) {
     return name.replaceAll("([a-z])([A-Z])", "$1 $2")
         .toLowerCase(Locale.ROOT)
@@ -50,8 +49,8 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
   }
 
   /**
-   * Returns the index of the first column that matches, trying the patterns in order, or -1. It
-   * blanks that name in the list, so that a column is assigned only once.
+   * Returns the index of the first name that matches, trying the patterns in order, or -1. It
+   * blanks that name, so that no column is assigned twice.
    */
   private static int take(List<String> names, Pattern... best) {
     for (var pattern : best) {
@@ -67,7 +66,7 @@ record ColumnNames(int product, int version, int released, int supportEnds) {
 
   /**
    * Returns whether the header names a product column and a date column, so that rows can be read
-   * by column name rather than by order.
+   * by column name.
    */
   boolean areComplete() {
     return product >= 0 && (released >= 0 || supportEnds >= 0);

@@ -20,7 +20,6 @@ final class DateOrder {
 
   private final Set<String> monthFirst = new HashSet<>();
 
-  /** Records the order of day and month from each unambiguous date in a line. */
   void learn(String line) {
     for (var date : DATE.matcher(line).results().toList()) {
       var mayBeDayFirst = read(date, true).isPresent();
@@ -30,7 +29,10 @@ final class DateOrder {
     }
   }
 
-  /** Returns the line with each date whose order is known rewritten in ISO format. */
+  /**
+   * Rewrites dates such as {@code 04.11.2026} in ISO format, if the list has shown whether the day
+   * or the month comes first.
+   */
   String settle(String line) {
     return DATE.matcher(line)
         .replaceAll(

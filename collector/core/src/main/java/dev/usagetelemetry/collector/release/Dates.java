@@ -52,8 +52,8 @@ final class Dates {
   }
 
   /**
-   * Rewrites each date in a line as a single word, by removing the time and replacing the month's
-   * name with its number.
+   * Rewrites each date in a line as one word without a time: {@code May 22, 2026 10:00} becomes
+   * {@code 2026-5-22}.
    */
   static String asWords(String line) {
     var text = TIME.matcher(line).replaceAll("");
@@ -73,9 +73,9 @@ final class Dates {
   }
 
   /**
-   * Parses a word as a date, or returns empty if it is not a date.
+   * Parses a word as a clear or an ambiguous date, or returns empty if it is neither.
    *
-   * @param mayBeVersion true if a word such as 2025.10.10 must be taken for a version here
+   * @param mayBeVersion if true, a word such as 2025.10.10 is a version and not a date
    */
   static Optional<WrittenDate> read(String word, boolean mayBeVersion) {
     for (var pattern : mayBeVersion ? List.of(YEAR_FIRST) : List.of(YEAR_FIRST, LIKE_A_VERSION)) {

@@ -32,10 +32,7 @@ final class EndOfLifeFile {
   private static final Pattern JSON =
       Pattern.compile("(?:\\s*+(?://|#).*+){0,9}\\s*+(\\{|\\[\\s*+([\\[{\\]\"]|$))");
 
-  /**
-   * Matches the prefixes and suffixes that browsers and users add to a downloaded file's name, so
-   * that the product's name remains.
-   */
+  /** Matches what browsers and users add around the product's name in a downloaded file's name. */
   private static final Pattern AROUND_NAME =
       Pattern.compile("(?i)^(eol|endoflife)[-_]|([-_]eol)?( ?\\(\\d+\\))?(\\.json)?(\\.txt)?$");
 
@@ -44,9 +41,8 @@ final class EndOfLifeFile {
       Set.of("cycle", "eol", "name", "isEol", "eolFrom", "isEoes", "eoesFrom", LATEST);
 
   /**
-   * Matches the label of a last support phase whose fixes are free, and so still count as support.
-   * Each product labels that phase itself, and most sell it, as "Extended Security Support" or the
-   * like.
+   * Matches the label of a product's last support phase if its fixes are free, and so still count
+   * as support. Paid phases have labels such as "Extended Security Support", and do not match.
    */
   private static final Pattern FREE_FIXES = Pattern.compile("(?i)security (support|fixes|updates)");
 
@@ -57,8 +53,8 @@ final class EndOfLifeFile {
   private static final String USUAL_JAVA = "eclipse-temurin";
 
   /**
-   * A mapper that limits the strings that are read, because dates and release names are short.
-   * Skipped values may be longer.
+   * A mapper that rejects long strings unless they are skipped, because dates and release names are
+   * short.
    */
   private static final JsonMapper MAPPER =
       new JsonMapper(
@@ -116,10 +112,7 @@ final class EndOfLifeFile {
     }
   }
 
-  /**
-   * Reads all JSON responses in the file. There can be several, because curl concatenates the
-   * responses for several URLs.
-   */
+  /** Reads all JSON responses in the file, because curl concatenates those of several URLs. */
   private Contents readResponses() throws IOException {
     for (var isFirst = true; json.nextToken() != null; isFirst = false) {
       if (json.isExpectedStartObjectToken()) {
@@ -232,10 +225,6 @@ final class EndOfLifeFile {
     return all;
   }
 
-  /**
-   * Reads the current JSON object to its end, and returns its string under the key {@code wanted},
-   * or an empty string.
-   */
   private String textOf(String wanted) {
     var text = "";
     for (var key = json.nextName(); key != null; key = json.nextName()) {

@@ -18,8 +18,8 @@ record Entry(Subject subject, String version, List<WrittenDate> dates) {
   }
 
   /**
-   * Returns this entry without its empty date cells. If it has exactly one date they stay, because
-   * that date's position shows whether it is the release or the end of support.
+   * Returns this entry without its empty date cells. They are kept if it has exactly one date,
+   * whose position shows whether it is the release date or the end of support.
    */
   Entry compact() {
     var written = dates.stream().filter(date -> !(date instanceof WrittenDate.Missing)).toList();

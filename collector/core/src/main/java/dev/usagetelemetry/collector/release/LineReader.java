@@ -20,16 +20,16 @@ final class LineReader {
   private static final Pattern WORDS = Pattern.compile(BLANKS);
 
   /**
-   * Word separators that also split {@code kafka-4.4.0}. They are only the fallback for a line that
-   * cannot be read otherwise, because a hyphen may belong to a version, as in {@code 5.0-BETA-1}.
+   * Word separators that also split {@code kafka-4.4.0}. They are only a fallback, because a hyphen
+   * may belong to a version, as in {@code 5.0-BETA-1}.
    */
   private static final Pattern HYPHENS = Pattern.compile(BLANKS + "|(?<=[a-zA-Z])[-/](?=v?\\d)");
 
   private static final Pattern CALENDAR_VERSION = Pattern.compile("(19|20)\\d\\d.*");
 
   /**
-   * The most words that are tried as a product's name. No real name has more, and trying every
-   * length would be slow.
+   * The maximum number of words tried as a product's name, because trying every length would be
+   * slow.
    */
   private static final int MAX_NAME_WORDS = 16;
 
@@ -37,10 +37,6 @@ final class LineReader {
   private final DateOrder order = new DateOrder();
   private @Nullable ColumnNames columns;
 
-  /**
-   * Creates a reader, and scans all lines first to learn whether dates put the day or the month
-   * first.
-   */
   LineReader(Subjects subjects, Stream<String> lines) {
     this.subjects = subjects;
     lines.map(LineReader::withoutComment).forEach(order::learn);
@@ -72,8 +68,8 @@ final class LineReader {
   }
 
   /**
-   * Splits a line into cells at one kind of separator outside quotation marks: tabs if it has any,
-   * or else bars, semicolons or commas, in that order.
+   * Splits a line into cells at one kind of unquoted separator: tabs if it has any, or else bars,
+   * semicolons or commas, in that order.
    */
   private static List<String> cells(String line) {
     var unquoted = line.replaceAll("\"[^\"]*\"", "");
@@ -124,10 +120,10 @@ final class LineReader {
   }
 
   /**
-   * A word of a line.
+   * A word in a line of a version list.
    *
    * @param text empty for an empty cell
-   * @param isAlone whether the word fills its cell, or the line has no cells
+   * @param isAlone whether it is the only word in its cell, or the line has just one cell
    */
   private record Word(String text, boolean isAlone) {}
 
@@ -194,8 +190,8 @@ final class LineReader {
   }
 
   /**
-   * Returns whether a word is a release line such as 11 or 8.5. After a full version or a date,
-   * such a number means something else, such as the required Java version.
+   * Returns whether a word such as 11 or 8.5 names a release line here. It does not after a full
+   * version or a date in {@code before}, where it may be the required Java version.
    */
   private static boolean isLine(String word, List<Entry> before) {
     return VersionNumbers.isLine(word)

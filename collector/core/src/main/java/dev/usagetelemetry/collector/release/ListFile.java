@@ -12,9 +12,7 @@ import java.util.function.Consumer;
  */
 final class ListFile {
 
-  /**
-   * Longer lines are reported as unreadable: no real list has them, and parsing them would be slow.
-   */
+  /** Longer lines are reported as unreadable, because parsing them would be slow. */
   private static final int MAX_LINE_LENGTH = 10_000;
 
   private static final int MAX_WARNINGS = 20;

@@ -29,7 +29,6 @@ public record Release(
     this(version, date, supportEnds, Support.UNKNOWN);
   }
 
-  /** Returns a release without any dates, for a version that no list has. */
   public static Release unlisted(String version) {
     return new Release(version, null, null);
   }
@@ -54,8 +53,8 @@ public record Release(
   }
 
   /**
-   * Returns the support of a version that is older than this release line. Its exact end is
-   * unknown, but is no later than this line's end.
+   * Returns the support data for a version that is older than this release line: its end of support
+   * is unknown, but is no later than this line's.
    */
   Release older() {
     return new Release(

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * same numbers.
  *
  * @param numbers the common prefix, such as {@code 10.1}, or a full version that has its own end of
- *     support
- * @param latest the line's newest release, not counting previews
+ * support
+ * @param latest null if no release is known. Previews in a user's list do not count
  * @param supportEnds the first day without support
  * @param undated the support status if {@code supportEnds} is null
  */
@@ -64,8 +64,8 @@ public record ReleaseLine(
   }
 
   /**
-   * Returns the narrowest listed release line that contains a version, or else the version's first
-   * two numbers if it has more than two.
+   * Returns the longest prefix of a version, other than all its numbers, that is a listed release
+   * line. The fallback is the first two of three or more numbers.
    *
    * @param numbers the version's prefixes, longest first, such as 9.4.53, 9.4 and 9
    */

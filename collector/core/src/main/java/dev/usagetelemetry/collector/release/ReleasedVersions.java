@@ -49,10 +49,10 @@ public final class ReleasedVersions {
    * because some products have such short versions.
    *
    * @param versions the releases by their text
-   * @param spellings the releases by their parsed version, so that other spellings match; without
-   *     the short versions
+   * @param spellings the releases with longer versions, by parsed version, so that other spellings
+   * match
    * @param lines the release lines by their numbers
-   * @param latest the newest release of each line for which the list names it
+   * @param latest each line's newest release, where known
    */
   private record Listed(
       Map<String, Release> versions,
@@ -68,8 +68,8 @@ public final class ReleasedVersions {
   private final Map<String, Listed> products = new HashMap<>();
 
   /**
-   * The oldest release line of each product. Only files from endoflife.date count here, because
-   * they have every later line, whereas a user's list may omit any.
+   * The oldest release line of each product that endoflife.date covers. Only that source is known
+   * to have every later line, whereas a user's list may omit any.
    */
   private final Map<String, PlacedVersion> oldestLines = new HashMap<>();
 
@@ -87,9 +87,6 @@ public final class ReleasedVersions {
     return in(files, products, LOG::warn);
   }
 
-  /**
-   * Reads version lists and files from endoflife.date, and passes any warnings to {@code warnings}.
-   */
   public static ReleasedVersions in(List<Path> files, Products products, Consumer<String> warnings)
       throws IOException {
     var released = new ReleasedVersions();
@@ -101,8 +98,8 @@ public final class ReleasedVersions {
         var contents = EndOfLifeFile.read(file, text, subjects);
         var lines = contents.lines();
         var day = Objects.requireNonNullElse(contents.generated(), AsOf.written(file));
-        // A file that is only about the user's own products is no download, even in
-        // endoflife.date's format.
+        // A file that is only about products which the user added is not treated as a download, so
+        // it never goes stale.
         released.sources.add(
             new AsOf(file, day, !lines.keySet().stream().allMatch(products::isAdded)));
         lines.forEach(released::addAllLines);
@@ -142,8 +139,8 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Fails if a version list is empty now but was not in {@code before}. A list may start out empty,
-   * but losing all releases most likely means a failed download.
+   * Fails if a version list is empty now but was not in {@code before}, which most likely means a
+   * failed download.
    */
   public void requireNoneEmptiedSince(ReleasedVersions before) throws IOException {
     for (var file : emptyLists) {
@@ -153,9 +150,6 @@ public final class ReleasedVersions {
     }
   }
 
-  /**
-   * Returns the date of the oldest downloaded file, or of the oldest file if none is a download.
-   */
   public Optional<AsOf> asOf() {
     return AsOf.oldest(sources);
   }
@@ -180,9 +174,8 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Adds a product's release lines from endoflife.date, and records the oldest line. Java gets no
-   * oldest line, because a distribution says nothing about the Java releases before its own first
-   * release.
+   * Adds a product's release lines from endoflife.date, and records the oldest one, except for
+   * Java: a distribution says nothing about Java releases before its own first.
    */
   private void addAllLines(String product, List<Release> lines) {
     lines.forEach(line -> addLine(product, line));
@@ -221,9 +214,8 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Returns the dates that are known for a version, labeled with {@code version} as given. They
-   * come from its own entry or its release line. A version before all lines ends no later than the
-   * oldest line.
+   * Returns the release and support dates that are known or can be inferred for a version, labeled
+   * with {@code version} as given. For an unknown version, the result has no dates.
    */
   public Release about(String product, String version) {
     return release(product, version)
@@ -244,8 +236,8 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Returns a product's oldest release line if its support has ended. All earlier versions are then
-   * unsupported too, unless a list says otherwise.
+   * Returns the oldest release line of a product that endoflife.date covers, if that line's support
+   * has ended. Earlier versions are then unsupported too, unless a list says otherwise.
    */
   public Optional<PlacedVersion> endedBefore(String product, LocalDate today) {
     return Optional.ofNullable(oldestLines.get(listedAs(product)))
@@ -253,8 +245,8 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Returns the entry for exactly this version, spelled as in the list. Without its own end of
-   * support, it gets that of its release line.
+   * Returns the list's own entry for a version, which may be spelled differently there, or empty if
+   * it has none. An entry without an end of support gets that of its release line.
    */
   public Optional<Release> release(String product, String version) {
     var listed = listed(product);
@@ -284,12 +276,10 @@ public final class ReleasedVersions {
     return withDates.contains(listedAs(product));
   }
 
-  /** Returns whether this exact version is listed, rather than only its release line. */
   public boolean contain(String product, String version) {
     return release(product, version).isPresent();
   }
 
-  /** Returns whether a product is listed only with exact versions, and has no release line. */
   public boolean hasOnlyVersionsOf(String product) {
     return products.containsKey(listedAs(product)) && listed(product).lines().isEmpty();
   }
@@ -302,15 +292,14 @@ public final class ReleasedVersions {
   }
 
   /**
-   * Returns a product's release lines, newest first, each with its newest release as of {@code
-   * today}.
+   * Returns a product's release lines, newest first. A version that is dated after {@code today}
+   * does not count as a line's newest release.
    */
   public List<ReleaseLine> lines(String product, LocalDate today) {
     var listed = listed(product);
     return ReleaseLine.of(listed.lines(), listed.latest(), of(product), today);
   }
 
-  /** Strips a leading "v", so that {@code v4.4.0} and {@code 4.4.0} are the same version. */
   public static String plain(String version) {
     return version.replaceFirst("^[vV](?=\\d)", "");
   }

@@ -63,8 +63,8 @@ final class Subjects {
   private final Map<String, Subject> byName = new HashMap<>();
 
   /**
-   * Indexes all names. On a clash, an id wins over a display name, and a product wins over a
-   * component, a library or Java.
+   * Indexes the names of all products, components, libraries and Java. If names clash, a product's
+   * id wins.
    */
   Subjects(Products products) {
     var java = new Subject(ReleasedVersions.JAVA, ANY_VERSION);
@@ -91,8 +91,8 @@ final class Subjects {
   }
 
   /**
-   * Looks a name up, ignoring case, punctuation and affixes, so that {@code Apache Kafka}, {@code
-   * apache-kafka} and {@code kafka} all match.
+   * Looks a name up, ignoring case, punctuation, a leading "Apache" or "Eclipse", and a trailing
+   * "Framework".
    */
   Optional<Subject> named(String name) {
     return Optional.ofNullable(byName.getOrDefault(letters(name), byName.get(undecorated(name))));

@@ -11,7 +11,6 @@ public enum Support {
   /** No list has the version, or its entry says nothing about support. */
   UNKNOWN;
 
-  /** Returns the lowercase name, which is used both in JSON and in text for people. */
   @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -25,10 +24,6 @@ public enum Support {
     };
   }
 
-  /**
-   * Combines the support of two pieces of software: ended if either has ended, supported if both
-   * are, and otherwise unknown.
-   */
   public Support and(Support other) {
     return this == SUPPORTED || other == ENDED ? other : this;
   }

@@ -14,8 +14,8 @@ final class VersionNumbers {
   private static final String NUMBERS = "\\d{1,9}(?:\\.\\d{1,9}){0,7}";
 
   /**
-   * Captures the numbers at the start of a version. Digits that are directly followed by a letter
-   * do not match, because they begin a commit hash.
+   * Captures the leading numbers of a version, after an optional prefix such as "v". Digits that
+   * are directly followed by a letter are left out, because they may begin a commit hash.
    */
   private static final Pattern LEADING =
       Pattern.compile("(?:[a-z]+-)?[vV]?(" + NUMBERS + ")(?![\\p{Alnum}])");

@@ -7,9 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts arbitrary version strings, oldest first, by the order of {@link PlacedVersion}. A string
- * that cannot be parsed sorts next to the release with the same numbers, and a string without
- * numbers sorts first.
+ * Sorts arbitrary version strings, oldest first, in the order of {@link PlacedVersion}. A string
+ * that cannot be parsed sorts by its leading numbers, or first if it has none.
  */
 public final class VersionOrder implements Comparator<String> {
 
@@ -30,7 +29,6 @@ public final class VersionOrder implements Comparator<String> {
     return ORDER.compare(first, second);
   }
 
-  /** Returns whether a version is a pre-release, such as a snapshot or a release candidate. */
   public static boolean isPreview(String version) {
     var nearest = nearest(version);
     return nearest != null && nearest.isPreview();

@@ -7,7 +7,10 @@ sealed interface WrittenDate {
 
   record Clear(LocalDate day) implements WrittenDate {}
 
-  /** A date whose day and month could be swapped, or whose day or century is missing. */
+  /**
+   * A date that cannot be read with certainty, for example because its day and month could be
+   * swapped.
+   */
   record Ambiguous() implements WrittenDate {}
 
   /** An empty cell where a date could be, which keeps later dates in their positions. */
