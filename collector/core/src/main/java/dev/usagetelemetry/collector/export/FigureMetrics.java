@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the figures in Prometheus's text format: every number that the page shows for the last
- * day. Whatever the page hides is missing here too.
+ * Writes the page's current figures in Prometheus's text format. Whatever the page hides is missing
+ * here too.
  *
  * <p>Prometheus's own writer sorts the labels and writes {@code 90.0} for 90. That would break
  * scripts that read figures.txt line by line, so this class writes the lines itself.
@@ -83,8 +83,8 @@ public final class FigureMetrics {
   }
 
   /**
-   * Escapes backslashes, quotes and line breaks, so that a value from a message cannot end its
-   * label.
+   * Escapes a Prometheus label value, so that a backslash, double quote or line feed from a message
+   * cannot break the line's syntax.
    */
   private static String escaped(String text) {
     return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");

@@ -25,8 +25,8 @@ final class FigureTables {
   }
 
   /**
-   * Creates one table, and inserts all its rows with a single statement. One statement for each row
-   * would take longer than computing the figures.
+   * Creates a table, and inserts all rows with one statement. A statement for each row would take
+   * longer than computing the figures.
    */
   private static void create(Connection connection, Table table, List<Row> rows)
       throws SQLException {

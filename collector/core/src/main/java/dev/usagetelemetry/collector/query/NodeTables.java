@@ -26,7 +26,7 @@ import java.util.Set;
 final class NodeTables {
 
   /**
-   * For the columns of the view {@code nodes} that copy a field of the message, the name of that
+   * Maps each column of the view {@code nodes} that copies a message field to the name of that
    * field.
    */
   private static final Map<String, String> FIELDS =
@@ -40,10 +40,7 @@ final class NodeTables {
           "container", "environment.isContainer",
           "kubernetes", "environment.isKubernetes");
 
-  /**
-   * The definition of the view of all products' nodes, which has the fields that every product
-   * shares.
-   */
+  /** The columns of the view {@code nodes}, which combines the nodes of all products. */
   static final Table NODES =
       new Table(
           "nodes",
@@ -84,10 +81,10 @@ final class NodeTables {
   private NodeTables() {}
 
   /**
-   * Creates the views on a connection.
+   * Creates the SQL views of the stored messages.
    *
-   * @param files the Parquet files of each product
-   * @param withNodes whether the view {@code nodes} is needed, which requires reading all days
+   * @param files the Parquet files by product id
+   * @param withNodes if false, {@code nodes} is an empty table, which avoids reading all days
    */
   static void create(
       Connection connection,
@@ -122,8 +119,9 @@ final class NodeTables {
   }
 
   /**
-   * Returns the SELECT of one product's rows in the view {@code nodes}. An installation's weight is
-   * divided equally among the nodes that reported on a day, however many others were silent.
+   * Returns the SELECT of one product's rows in the view {@code nodes}. So that a sum counts
+   * installations, each installation is divided equally among those of its nodes that reported on a
+   * day.
    */
   private static String select(Product product, Messages messages) throws SQLException {
     var rows = messages.during(messages.shown());

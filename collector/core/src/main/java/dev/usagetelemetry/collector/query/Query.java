@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs a user's SQL query. Small groups cannot be hidden reliably in the result of arbitrary SQL.
- * So a query can read only the figures that the page shows, unless {@code --min-group 1} also
- * allows it to read messages. It can read no other file, and write none.
+ * Runs a user's SQL query on the published figures. Small groups cannot be hidden reliably in the
+ * result of arbitrary SQL, so stored messages can be read only with {@code --min-group 1}. A query
+ * cannot read the user's other files, nor write any.
  */
 public final class Query {
 
@@ -42,9 +42,8 @@ public final class Query {
   /**
    * Prepares to run queries, without reading any data.
    *
-   * @param figures computes the figures, and is called only if a query needs them
-   * @param threshold the threshold of the figures, which also decides whether single messages may
-   *     be read
+   * @param figures computes the figures, and is called only if the SQL names one of their tables
+   * @param threshold decides whether single messages may be read
    */
   public Query(
       Path scratch, Products products, Archive.Reading<Figures> figures, Threshold threshold) {
@@ -57,11 +56,11 @@ public final class Query {
   }
 
   /**
-   * Runs one query, and returns its result.
+   * Runs one SQL query, and returns its result.
    *
-   * @param files the Parquet files of each product
-   * @throws IllegalArgumentException if the SQL is not a single SELECT, or reads data that is
-   *     hidden
+   * @param files the Parquet files with the stored messages, by product id
+   * @throws IllegalArgumentException if the SQL is not a single SELECT, fails, or reads single
+   * messages without {@code --min-group 1}
    */
   public ResultTable answer(String sql, Map<String, List<Path>> files, LocalDate today)
       throws SQLException {
@@ -90,8 +89,8 @@ public final class Query {
   }
 
   /**
-   * Rejects any SQL that is not exactly one SELECT. The check lets DuckDB serialize the statement
-   * as JSON, which it can do only for a SELECT.
+   * Rejects any SQL that is not exactly one SELECT, using the fact that DuckDB can serialize only a
+   * SELECT as JSON.
    */
   private static void requireSelect(Connection connection, String sql) throws SQLException {
     try (var statement =

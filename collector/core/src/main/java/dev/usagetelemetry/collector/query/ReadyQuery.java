@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One of the named queries that are built into the collector.
+ * A named query that is built into the collector.
  *
  * @param about the question that the query answers
  */
@@ -25,13 +25,13 @@ public record ReadyQuery(String name, String about, String sql) {
     return ALL;
   }
 
-  /** Finds a built-in query by its name, ignoring case and surrounding spaces. */
   public static Optional<ReadyQuery> named(String name) {
     return ALL.stream().filter(query -> query.name.equalsIgnoreCase(name.strip())).findFirst();
   }
 
   /**
-   * Returns whether the query reads the view of single nodes, which requires {@code --min-group 1}.
+   * Returns whether the query reads the view {@code nodes}, which shows single nodes and so
+   * requires {@code --min-group 1}.
    */
   public boolean needsNodes() {
     return Pattern.compile("\\bFROM nodes\\b").matcher(sql).find();

@@ -10,15 +10,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a query, which can be printed as a table or as CSV. The table replaces control
- * characters for a terminal, and the CSV escapes formulas for a spreadsheet.
+ * The result of a query, which can be printed as a text table or as CSV.
  *
  * @param rows each value is a number, a string, or null
  */
 public record ResultTable(List<String> columns, List<List<@Nullable Object>> rows) {
 
   /**
-   * Matches control characters, which are replaced in the output because a terminal would act on
+   * Matches ASCII control characters. The text table replaces them, because a terminal would act on
    * them.
    */
   private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}");

@@ -11,7 +11,6 @@ public final class TableList {
 
   private TableList() {}
 
-  /** Describes the tables that all products share. */
   public static String text() {
     var text = new StringBuilder();
     Exports.TABLES.stream()
@@ -23,8 +22,8 @@ public final class TableList {
   }
 
   /**
-   * Describes the table with all fields of one product. A name that needs quotes in SQL is printed
-   * with them.
+   * Returns the help text that lists the columns of one product's table. Nested field names and a
+   * hyphenated product id are quoted, as SQL requires.
    */
   public static String text(Product product) {
     var columns = new ArrayList<Table.Column>();

@@ -11,8 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The publishable numbers of a chart that divides nodes by one property, such as their version.
- * {@link Grouping} decides which groups get a number.
+ * The publishable node counts of a chart that divides nodes by one property, such as their version.
  */
 public final class Breakdown {
 
@@ -44,8 +43,8 @@ public final class Breakdown {
   }
 
   /**
-   * Returns the label of the large group whose number is made approximate, if there is one. The
-   * group "other" is then too small to have a number.
+   * Returns the label of the large group, if any, whose count was made approximate so that the
+   * hidden group "other" cannot be computed from the total.
    */
   public Optional<String> blurred() {
     return Optional.ofNullable(blurred);
@@ -56,8 +55,8 @@ public final class Breakdown {
   }
 
   /**
-   * Returns the published, possibly approximate, number of nodes in a group, or null if the group
-   * is too small to have one.
+   * Returns the published, possibly approximate, number of nodes with this label, or null if the
+   * chart shows no number for it.
    */
   public @Nullable Figure count(String label) {
     var count = shown.get(label);
@@ -65,8 +64,8 @@ public final class Breakdown {
   }
 
   /**
-   * Returns a group's share of all nodes. For a group that is too small, the share says only "fewer
-   * than" the threshold.
+   * Returns a group's share of all nodes. If the group has no published number, the share says only
+   * "fewer than" the minimum group size.
    */
   public Proportion share(String label) {
     var count = shown.get(label);
@@ -74,8 +73,8 @@ public final class Breakdown {
     if (count == null) {
       return rounder.hidden(all);
     }
-    // Rounded numbers do not add up to the total, so percentages are taken of their own sum, in
-    // order to add up to 100.
+    // Rounded counts may not add up to the total, so their own sum can serve as the base of the
+    // percentages.
     var sum = shown.values().stream().mapToLong(Rounded::shown).sum();
     var whole = blurred == null && !groups.large.isEmpty() ? sum : total;
     return rounder.proportion(count, all, new Figure(count.shown()).percentOf(new Figure(whole)));
@@ -90,17 +89,17 @@ public final class Breakdown {
   }
 
   /**
-   * Returns the publishable groups for another day's {@code nodes}. If one group's number must be
-   * approximate, it prefers the group that is approximate in this breakdown.
+   * Returns the publishable groups for another day's {@code nodes}. If a count must be approximate
+   * to hide a small group, it prefers the group that is approximate in this breakdown.
    */
   public Breakdown next(Map<String, Headcount> nodes) {
     return Grouping.of(rounder.minGroup(), Integer.MAX_VALUE, nodes).breakdown(rounder, blurred);
   }
 
   /**
-   * Returns a copy whose counts are rounded to multiples of {@code step}, except for the largest
-   * group, which takes the remainder. It rounds the running sums of the counts. If each count were
-   * rounded by itself, a reader could narrow the counts down again with their known total.
+   * Returns a copy with counts rounded by {@code step}, in which the first group takes the
+   * remainder. It rounds running sums, because a reader could narrow down separately rounded counts
+   * with their known total.
    */
   Breakdown roundedTo(long step) {
     var rounded = new LinkedHashMap<>(shown);
@@ -118,8 +117,8 @@ public final class Breakdown {
   }
 
   /**
-   * Returns, by label, the nodes inside and outside each group that has a published number, as
-   * input for a line over time.
+   * Returns this day's input for a line chart: for each label with a published number, the nodes
+   * inside and outside that group.
    */
   public Map<String, Trend.Day> points() {
     var members = new HashMap<>(Map.of(Grouping.OTHER, groups.other));
@@ -129,8 +128,8 @@ public final class Breakdown {
         (label, count) -> {
           var others = new HashMap<>(members);
           var own = requireNonNullElse(others.remove(label), Headcount.NONE);
-          // The rounding of a line over time cannot hide the many nodes of a few large
-          // installations. In that case the line uses the bar chart's published number.
+          // A line chart's own rounding cannot hide a few installations that have many nodes. So if
+          // "other" has many nodes, the line starts from the bar chart's published count.
           if (shown.size() > 1 && groups.other.count() >= rounder.minGroup()) {
             own = new Headcount(count.shown(), own.installations(), own.shares());
           }
@@ -144,12 +143,14 @@ public final class Breakdown {
   }
 
   /**
-   * Returns the share of a subset of the nodes in whole percent. Groups that lie wholly in the
-   * subset count exactly, because the chart shows them anyway. Only the remainder is rounded.
+   * Returns the percentage of all nodes that are in a subset, as a whole number. Bars that lie
+   * wholly in the subset count exactly, because the chart shows them anyway. The subset's other
+   * nodes are rounded.
    *
    * @param with the nodes in the subset, by their labels before small groups were merged
    * @param without all other nodes
-   * @return null if the subset is too small, or if the percentage would have to be a range
+   * @return null if the subset has too few installations, or if rounding makes the percentage too
+   * imprecise
    */
   public @Nullable Figure percent(Map<String, Headcount> with, Map<String, Headcount> without) {
     var whole = 0L;
@@ -174,8 +175,8 @@ public final class Breakdown {
   }
 
   /**
-   * Adds up those of the given nodes that fall into the bar with this label. Nodes of a group
-   * without a bar fall into the bar with an approximate number, if any, and otherwise into "other".
+   * Adds up those of the given nodes that fall into the bar with this label, including the nodes of
+   * small groups that were merged into that bar.
    */
   private Headcount in(String label, Map<String, Headcount> nodes) {
     var rest = blurred().orElse(Grouping.OTHER);

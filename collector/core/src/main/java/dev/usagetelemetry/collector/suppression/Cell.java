@@ -1,10 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
-/**
- * One group of nodes in a chart, such as the nodes with one version.
- *
- * @param label the value that the nodes have in common
- */
+/** One group of nodes in a chart, such as the nodes with one version. */
 record Cell(String label, Headcount members) {
 
   long nodes() {

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The groups into which one field's values divide the nodes of the active installations. It is the
- * data of one bar chart.
+ * The data of one bar chart, which divides the nodes of the active installations by the values of
+ * one field.
  *
- * @param groups the bars to show, including "other", which may have no number
+ * @param groups the bars to show; "other" may have no number
  * @param nodes the number of nodes in each group
  */
 public record Division(String id, String title, String about, List<Group> groups, Breakdown nodes) {
@@ -24,8 +24,8 @@ public record Division(String id, String title, String about, List<Group> groups
   public static final String UNKNOWN = "unknown";
 
   /**
-   * The label of a flag that is true. This label and the next are published in figures.json, so
-   * they must not change.
+   * The label of a boolean field's value true. It is published in figures.json, as is {@link #NO},
+   * so neither may change.
    */
   public static final String YES = "yes";
 
@@ -50,8 +50,8 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Creates a division from the given groups that have a published number, plus "other" if it is
-   * too small to have one.
+   * Creates a chart's data from the groups that have a published count. If there are any, a hidden
+   * group "other" is kept too.
    */
   public static Division of(
       String id, String title, String about, List<Group> groups, Breakdown nodes) {
@@ -65,9 +65,9 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Returns a copy in which a too small group "other" is merged into the group whose number was
-   * made approximate to hide it. A reader can work out the size of both together anyway, so
-   * counting within them reveals nothing. Without such a group, returns this division.
+   * Returns a copy in which the hidden group "other" is merged into the group whose count was made
+   * approximate to hide it, or this division if there is no such group. A reader can work out their
+   * combined size anyway.
    */
   public Division withRestMerged() {
     var blurred = nodes.blurred().orElse(null);
@@ -104,7 +104,6 @@ public record Division(String id, String title, String about, List<Group> groups
                 !label.equals(ABSENT) && !label.equals(UNKNOWN) && !label.equals(Grouping.OTHER));
   }
 
-  /** Returns the stored columns that the groups' SQL conditions read. */
   public Set<String> columns() {
     return id.equals(SURROUNDINGS)
         ? Set.of("environment.isContainer", "environment.isKubernetes")
@@ -112,8 +111,8 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Returns an SQL expression for the number of a node's group, counted from 1. It is 0 if the node
-   * meets no group's condition.
+   * Returns an SQL expression for the position of a node's group in {@code groups}, counted from 1.
+   * It is 0 if the node meets no group's condition.
    */
   public String groupNumber() {
     var sql = new StringBuilder("CASE WHEN false THEN 0");
@@ -127,8 +126,8 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Converts a group's number in SQL (from 1, with 0 for the group without a condition) into its
-   * index in the list of groups.
+   * Converts a value of {@link #groupNumber} into an index of {@code groups}. The value 0 means the
+   * group without an SQL condition, such as "other".
    */
   public int placeOf(int groupNumber) {
     return groupNumber > 0
@@ -137,8 +136,8 @@ public record Division(String id, String title, String about, List<Group> groups
   }
 
   /**
-   * Returns whether each node is in exactly one group. That is false for components, of which a
-   * node may have several, and whose groups have no SQL condition.
+   * Returns whether each node is in exactly one group. That is false only for the chart of
+   * components, since a node may have several.
    */
   public boolean hasEachNodeOnce() {
     return !id.equals(SchemaField.COMPONENTS);

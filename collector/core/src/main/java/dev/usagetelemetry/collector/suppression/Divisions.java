@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Divides nodes into groups by the values of one field at a time, and hides the groups that are too
- * small to publish.
+ * Builds the data of bar charts: it groups nodes by a field's values, and hides the groups that are
+ * too small to publish.
  */
 public final class Divisions {
 
@@ -44,12 +44,11 @@ public final class Divisions {
           + " WHEN NOT \"environment.isContainer\" THEN 'not in a container' END";
 
   /**
-   * Describes how to divide the nodes by one field. {@link #of} carries out many plans while it
-   * reads the nodes only once.
+   * Describes how to divide the nodes into the bars of one chart. {@link #of} takes many plans at
+   * once, so that they can share queries.
    */
   public sealed interface Plan {
 
-    /** Returns the SQL expression by whose value the nodes are grouped. */
     String value();
   }
 
@@ -72,14 +71,11 @@ public final class Divisions {
   private final Headings headings;
 
   /**
-   * The names of the fields and sections from which the collector has dropped some node's value.
+   * The entries in the nodes' lists of dropped fields. Each is the name or hash of a field or
+   * section that no schema allowed.
    */
   private final Set<String> dropped = new HashSet<>();
 
-  /**
-   * Prepares to divide the given nodes. The relation must have the columns that a {@link Headcount}
-   * reads.
-   */
   public Divisions(Relation nodes, Threshold threshold, Headings headings) throws SQLException {
     if (nodes.columns().contains(SchemaField.UNKNOWN)) {
       nodes
@@ -123,7 +119,8 @@ public final class Divisions {
    * Returns a plan that divides the nodes by a name together with its release, such as "Ubuntu
    * 24.04". A release number alone would mix unrelated systems.
    *
-   * @param name the column that has the name
+   * @param field the field with the release
+   * @param name the column with the name
    */
   public Plan releases(SchemaField field, String name) {
     var value =
@@ -132,24 +129,22 @@ public final class Divisions {
     return new Words(heading(field), value, UnaryOperator.identity());
   }
 
-  /**
-   * Returns a plan that divides the nodes into ranges of a number.
-   *
-   * @param number an SQL expression for each node's number
-   */
+  /** Returns a plan that divides the nodes into ranges of {@code number}, an SQL expression. */
   public Plan sizes(SchemaField field, String number, Unit unit) {
     return new Sizes(field, "(%s)::BIGINT".formatted(number), unit);
   }
 
   /**
-   * Returns a plan with one bar for each component that passes {@code isNamed}. A node may be in
-   * several bars.
+   * Returns a plan for a chart of how many nodes have each component. A node may be in several
+   * bars.
+   *
+   * @param isNamed tests whether a component's id may be published
    */
   public Plan components(SchemaField field, Predicate<String> isNamed) {
     return new Components(field, isNamed);
   }
 
-  /** Carries out the plans, and returns one division for each, in the same order. */
+  /** Returns one chart's data for each plan, in the same order. */
   public List<Division> of(List<Plan> plans) throws SQLException {
     var divisions = new HashMap<Plan, Division>();
     // Numeric fields get a query of their own, because grouping numbers is much faster than
@@ -180,8 +175,8 @@ public final class Divisions {
   }
 
   /**
-   * Returns an SQL condition for the nodes whose value of this field the collector has dropped, or
-   * nothing if there is no such node.
+   * Returns an SQL condition for the nodes whose value of this field the collector dropped because
+   * no schema allowed it, or empty if there is no such node.
    */
   private Optional<String> isDropped(SchemaField field) {
     return field.dropMarkers().stream()
@@ -246,8 +241,8 @@ public final class Divisions {
   }
 
   /**
-   * Counts the nodes with each component. A node may have several components, so each bar is
-   * checked separately, and made approximate if only a few installations lack that component.
+   * Counts the nodes with each component, for a chart of the most common ones. A count is made
+   * approximate if only a few installations lack the component, since the total would reveal them.
    */
   private Division byComponents(Components plan) throws SQLException {
     var all = Headcount.of(nodes);

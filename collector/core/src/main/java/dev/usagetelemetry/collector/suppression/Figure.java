@@ -5,8 +5,8 @@ import dev.usagetelemetry.collector.schema.Unit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that may be published, because it has passed the rules that hide small groups. Only this
- * package can create one. A rule that hides a number returns null instead.
+ * A number that has passed the rules that hide small groups, and so may be published. Only this
+ * package can create one.
  */
 public final class Figure implements Comparable<Figure> {
 
@@ -36,17 +36,15 @@ public final class Figure implements Comparable<Figure> {
     return new Figure(tenths / 10.0);
   }
 
-  /**
-   * Returns this figure as a percentage of a total, without a decimal. That suits a sentence, or a
-   * count that is rounded.
-   */
+  /** Returns this figure as a whole-number percentage of a total. */
   public Figure wholePercentOf(Figure total) {
     return new Figure(parts(number.longValue(), total.number.longValue(), 100));
   }
 
   /**
-   * Scales {@code count / total} to a whole such as 100, and rounds it. A count above 0 does not
-   * round to 0, nor a count below the total to the whole.
+   * Returns {@code whole * count / total}, rounded and limited to the range from 0 to {@code
+   * whole}. Only a count of 0 or less gives 0, and only a count that reaches the total gives {@code
+   * whole}.
    */
   static long parts(long count, long total, long whole) {
     if (count <= 0 || count >= total) {
@@ -55,10 +53,7 @@ public final class Figure implements Comparable<Figure> {
     return Math.max(1, Math.min(whole - 1, Math.round((double) whole * count / total)));
   }
 
-  /**
-   * Returns the plain number for an output: a {@code Long}, or a {@code Double} for a percentage
-   * with a decimal.
-   */
+  /** Returns a {@code Long}, or a {@code Double} for a percentage with a decimal. */
   @JsonValue
   public Number number() {
     return number;
@@ -68,17 +63,16 @@ public final class Figure implements Comparable<Figure> {
     return number.doubleValue() == 0;
   }
 
-  /** Returns whether the figure is exactly 1, so that a noun after it must be singular. */
   public boolean isOne() {
     return number.doubleValue() == 1;
   }
 
-  /** Formats the figure briefly with its unit, such as "3.4 million" or "50 GB". */
+  /** Formats the figure briefly, such as "3.4 million" or "50 GB". */
   public String toString(Unit unit) {
     return Quantity.of(number.longValue(), unit);
   }
 
-  /** Formats the figure with thousands separators, such as "1,200" or "12.5". */
+  /** Formats the figure as a plain number, such as "1,200" or "12.5". */
   @Override
   public String toString() {
     return number instanceof Long whole && Math.abs(whole) >= 1000

@@ -8,24 +8,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the small groups of a chart, and never a large group (contributing/decisions/0029).
+ * Hides the groups of a chart that have too few installations (contributing/decisions/0029).
  *
  * <p>Small groups are merged into "other". If "other" is still too small, it gets no number. A
- * reader could then subtract the large groups from the total, so one large group is blurred: its
- * number is computed from its sum with "other", and is the same however that sum is divided.
+ * reader could then compute it from the total, so one large group is blurred: its published number
+ * is derived from its sum with "other".
  */
 public final class Grouping {
 
-  /** The label of the group that small groups are merged into. */
   public static final String OTHER = "other";
 
   private static final Comparator<Cell> LARGEST_FIRST =
       Comparator.comparingLong(Cell::nodes).reversed().thenComparing(Cell::label);
 
-  /** The groups that are large enough to be named, the largest first. */
+  /** The groups that get a bar of their own, in descending order of their node counts. */
   final List<Cell> large;
 
-  /** The nodes of all groups that are merged into "other". */
   final Headcount other;
 
   private Grouping(List<Cell> large, Headcount other) {
@@ -34,8 +32,8 @@ public final class Grouping {
   }
 
   /**
-   * Names the largest groups that have enough installations, at most {@code maxGroups}, and merges
-   * all other groups.
+   * Keeps up to {@code maxGroups} of the largest groups that have at least {@code minGroup}
+   * installations, and merges all other groups into "other".
    */
   static Grouping of(int minGroup, int maxGroups, Map<String, Headcount> nodes) {
     var large = new ArrayList<Cell>();
@@ -54,9 +52,9 @@ public final class Grouping {
   }
 
   /**
-   * Merges each day's small groups into "other". If "other" is too small to show on some day, the
-   * count of a small named group is made approximate on every day that shows no "other". Otherwise
-   * a step in the line would reveal on which day the few installations were there.
+   * Returns each day's publishable groups for a chart over time. If one day needs an approximate
+   * count to hide a few installations, every day that shows no "other" gets one. Otherwise a step
+   * in the line would reveal the day on which they were there.
    */
   static <K> Map<K, Breakdown> ofDays(Rounder rounder, Map<K, Map<String, Headcount>> days) {
     var groupings = new LinkedHashMap<K, Grouping>();
@@ -75,10 +73,10 @@ public final class Grouping {
   }
 
   /**
-   * Hides the small groups of a chart that shows a single day.
+   * Returns the publishable counts for a single day.
    *
-   * @param blurredBefore the group whose number was approximate on the day before, which is
-   *     preferred for that again
+   * @param blurredBefore the group whose count was made approximate on the day before, which is
+   * preferred if that is needed again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
     return breakdown(rounder, hidden(rounder), blurredBefore);
@@ -95,9 +93,9 @@ public final class Grouping {
     if (other.isEnough(rounder.minGroup())) {
       shown.put(OTHER, Rounded.exact(other.count()));
     } else if (mostHidden > 0 && !large.isEmpty()) {
-      // The smallest named group gets an approximate number, unless the previous day's choice is
-      // about as small. If two groups took turns, each change would reveal the size of the hidden
-      // group.
+      // The smallest named group is chosen for an approximate count, unless the previous day's
+      // choice is about as small. If two groups took turns, each change would reveal the size of
+      // the hidden group.
       var smallest = large.get(large.size() - 1);
       blurred =
           large.stream()

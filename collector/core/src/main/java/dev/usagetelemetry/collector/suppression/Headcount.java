@@ -8,13 +8,13 @@ import java.sql.SQLException;
 import java.util.Collection;
 
 /**
- * The size of a group, and the number of installations behind it. A figure shows the size, but only
- * if there are enough installations.
+ * The size of a group, and the number of installations behind it, which decides whether the size
+ * may be published.
  *
  * @param count the group's nodes, or its installations if the figure counts installations
  * @param installations a lower bound of the installations that have a node in the group
- * @param shares another lower bound: the sum of the nodes' fractions of an installation. Unlike the
- *     first, it can be added across groups
+ * @param shares another lower bound, in which a node of a three-node cluster counts as 1/3. Unlike
+ * the first, it can be added across groups
  */
 public record Headcount(long count, double installations, double shares) {
 
@@ -30,8 +30,8 @@ public record Headcount(long count, double installations, double shares) {
           .formatted(Messages.SLOTS - 1);
 
   /**
-   * SQL aggregates that compute the three components of a headcount from rows with the columns of
-   * {@link #PARTIAL}.
+   * SQL aggregates that combine rows with the columns of {@link #PARTIAL} into a headcount's {@code
+   * count}, {@code installations} and {@code shares}.
    */
   public static final String MERGED =
       "sum(nodes), coalesce(bit_count(bit_or(slots)), 0) + sum(unslotted), sum(shares)";
@@ -39,7 +39,7 @@ public record Headcount(long count, double installations, double shares) {
   /** The tolerance for sums of fractions, so that three thirds count as a whole installation. */
   private static final double EPSILON = 1e-6;
 
-  /** Returns the headcount of a group whose members are each one installation. */
+  /** Returns the headcount of a group that is counted in installations rather than nodes. */
   public static Headcount of(long installations) {
     return new Headcount(installations, (double) installations, (double) installations);
   }
@@ -49,8 +49,8 @@ public record Headcount(long count, double installations, double shares) {
   }
 
   /**
-   * Returns SQL aggregates for the three components of a headcount. The rows must have the columns
-   * {@code _slot} and {@code _share} of {@link Messages}.
+   * Returns SQL aggregates for a headcount's {@code count}, {@code installations} and {@code
+   * shares}. The rows must have the columns {@code _slot} and {@code _share} of {@link Messages}.
    *
    * @param nodes an SQL expression for the number of the group's nodes that a row represents
    */
@@ -59,8 +59,9 @@ public record Headcount(long count, double installations, double shares) {
   }
 
   /**
-   * Returns an SQL aggregate that computes only {@link #atLeast}, the lower bound of the
-   * installations.
+   * Returns an SQL aggregate for a lower bound of a group's installations, like {@link #atLeast}.
+   *
+   * @param nodes an SQL expression for the number of the group's nodes that a row represents
    */
   public static String atLeastSql(String nodes) {
     return "floor(greatest(%s, sum((%s) * _share)) + %s)::BIGINT"
@@ -73,7 +74,7 @@ public record Headcount(long count, double installations, double shares) {
         .formatted(nodes, Messages.SLOTS - 1);
   }
 
-  /** Counts all nodes of a relation that has the columns {@code _slot} and {@code _share}. */
+  /** Counts the nodes of a relation with the columns {@code _slot} and {@code _share}. */
   public static Headcount of(Relation nodes) throws SQLException {
     return Records.one(Headcount.class, nodes, sql("1"));
   }
@@ -91,7 +92,10 @@ public record Headcount(long count, double installations, double shares) {
         count + other.count, Math.max(installations, other.installations), shares + other.shares);
   }
 
-  /** Returns this group without a part of its nodes. */
+  /**
+   * Returns this group without a subset of its nodes. The lower bound {@code installations} cannot
+   * be subtracted, and becomes 0.
+   */
   public Headcount minus(Headcount part) {
     return new Headcount(count - part.count, 0, Math.max(0, shares - part.shares));
   }

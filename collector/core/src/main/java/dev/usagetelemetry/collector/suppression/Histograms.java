@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the nodes for each value of many SQL expressions, and reads the nodes only once for up to
- * 100 expressions.
+ * Counts the nodes by value for many SQL expressions, with one pass over the nodes for every 100
+ * expressions.
  */
 public final class Histograms {
 
@@ -37,7 +37,7 @@ public final class Histograms {
   private Histograms() {}
 
   /**
-   * Returns one map for each expression, from each of its values to the nodes with that value.
+   * Returns a map from value to nodes for each SQL expression.
    *
    * @param nodes a relation with the columns that a {@link Headcount} reads
    * @param values SQL expressions that all have the same type
@@ -48,13 +48,13 @@ public final class Histograms {
   }
 
   /**
-   * Returns one map for each numeric SQL expression, from the lower end of each {@link Steps step}
-   * to the nodes in that step.
+   * Returns a histogram for each numeric SQL expression. Its keys are the lower ends of ranges (1,
+   * 2, 5, 10, 20 and so on), or {@link #MISSING} for NULL.
    */
   static List<Map<String, Headcount>> ofSteps(Relation nodes, List<String> numbers)
       throws SQLException {
-    // Computing a number's step is slow, so numbers below 100 are first grouped as they are, and
-    // mapped to their steps afterward.
+    // Computing a number's histogram range is slow, so the numbers 0 to 99 are first grouped as
+    // they are, and mapped to their ranges afterward.
     var early = "if(raw NOT BETWEEN 0 AND 99, %s, raw)".formatted(Steps.lowerEnd("raw"));
     return count(nodes, numbers, early, Steps.lowerEnd("value"));
   }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Counts, for every pair of bar charts, how many nodes are both in a given bar of one chart and in
- * a given bar of the other. All pairs are counted in one pass over the nodes, with little memory.
+ * Counts the nodes that each bar of one chart has in common with each bar of another, for all pairs
+ * of charts. It needs one pass over the nodes and little memory.
  */
 final class Overlaps {
 
@@ -17,8 +17,8 @@ final class Overlaps {
   private static final int GROUPS_PER_COLUMN = 7;
 
   /**
-   * The number of nodes that are counted together, so that the counts of a pair of charts stay in
-   * the processor's cache.
+   * The number of rows (nodes) in a batch. Batches let the counters of a pair of charts stay in the
+   * processor's cache.
    */
   private static final int BATCH_SIZE = 2048;
 
@@ -26,12 +26,12 @@ final class Overlaps {
   private final List<Division> divisions;
 
   /**
-   * For each pair of charts, a flattened matrix with the nodes in each pair of groups. Group 0 has
-   * the nodes that meet no group's condition.
+   * The node counts for each pair of charts, as a flattened matrix with a cell for each pair of
+   * their bars. Row and column 0 count the nodes that meet no bar's SQL condition.
    */
   private final long[][][] nodes;
 
-  /** For each chart and group, the number of installations that have a node in the group. */
+  /** The number of installations with a node in each group, indexed by chart and group number. */
   private final double[][] installations;
 
   private final long[][] lastSeen;
@@ -68,8 +68,9 @@ final class Overlaps {
   }
 
   /**
-   * Returns the start of a query for each node's group in each chart. Seven group numbers are
-   * packed into one column, which is much faster to read than seven columns.
+   * Returns a query, up to and including FROM, for each node's installation, weight and group
+   * number in each chart. Seven group numbers are packed into one column, which is much faster to
+   * read than seven.
    */
   private static String sql(List<Division> divisions) {
     var columns = new ArrayList<>(List.of("_installation::BIGINT", "_max_weight::DOUBLE"));
@@ -84,8 +85,9 @@ final class Overlaps {
   }
 
   /**
-   * Reads the next batch of nodes, and returns its size. The rows are sorted by installation, so an
-   * installation is new to a group if it differs from the last one that the group has seen.
+   * Reads the next batch of nodes, counts each group's installations, and returns the number of
+   * rows read. The rows are sorted by installation, so a group needs to remember only the last
+   * installation that it has counted.
    */
   private int read(ResultSet rows) throws SQLException {
     var read = 0;
@@ -126,8 +128,8 @@ final class Overlaps {
   }
 
   /**
-   * Returns the number of nodes that are both in a group of the first chart and in a group of the
-   * second. All arguments are indexes.
+   * Returns the number of nodes that are both in bar {@code group} of chart {@code first} and in
+   * bar {@code other} of chart {@code second}. All four are zero-based indexes.
    */
   long both(int first, int group, int second, int other) {
     return first > second
@@ -156,8 +158,8 @@ final class Overlaps {
   }
 
   /**
-   * Converts the index of a group into its group number. The group without a condition, such as
-   * "other", has the number 0.
+   * Converts the index of a chart's group into its position in the arrays of counts: the index plus
+   * 1, or 0 for a group without an SQL condition, such as "other".
    */
   private int place(int division, int group) {
     return divisions.get(division).groups().get(group).condition().isEmpty() ? 0 : group + 1;

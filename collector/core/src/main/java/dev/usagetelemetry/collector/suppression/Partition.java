@@ -8,9 +8,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The rounded numbers of nodes or installations that have a property (yes), are unknown, or lack it
- * (no), with percentages that add up to 100. A hidden group gets the remaining points. The
- * percentages are computed from the published counts, so they reveal nothing more.
+ * Splits nodes or installations into those that have a property (yes), are unknown, or lack it
+ * (no), and rounds the counts where needed to hide small groups. The percentages, including hidden
+ * ones, add up to 100. They are computed from the rounded counts, so they reveal nothing more.
  */
 public final class Partition {
 
@@ -74,8 +74,8 @@ public final class Partition {
       } else if (hidden.isSmall(minGroup)
           && hidden.count() >= minGroup
           && largest.filter(group::equals).isPresent()) {
-        // A few installations with many nodes are hidden, and rounding alone would not conceal
-        // their size. So the largest group is rounded together with them.
+        // A few hidden installations have so many nodes that ordinary rounding would not conceal
+        // them. So the largest group's count is derived from its sum with them.
         var rest = sum(others.stream().filter(other -> other.members.isEnough(minGroup)));
         rounded.add(
             rounder.part(
@@ -92,8 +92,8 @@ public final class Partition {
   }
 
   /**
-   * Divides a number of points in proportion to the counts, by the largest remainder method. Each
-   * count above 0 gets at least one point.
+   * Divides {@code points}, such as 100 percent, in proportion to the counts, by the largest
+   * remainder method. Each count above 0 gets at least one point.
    */
   static long[] apportion(List<Long> counts, long points) {
     var scale = (double) points / Math.max(1, counts.stream().mapToLong(Long::longValue).sum());
@@ -110,10 +110,6 @@ public final class Partition {
     return given;
   }
 
-  /**
-   * Returns the counts of those that have, may have or lack the property as a {@link Survey}, which
-   * decides whether a zero may be published.
-   */
   public Survey survey(Completeness completeness) {
     return new Survey(group(Ternary.YES), group(Ternary.UNKNOWN), group(Ternary.NO), completeness);
   }
@@ -128,8 +124,8 @@ public final class Partition {
   }
 
   /**
-   * Returns the share of each part, such as a severity, of the nodes or installations that have the
-   * property. The parts' percentages, including hidden ones, add up to that of all who have it.
+   * Splits the members that have the property into parts, such as by severity, and returns each
+   * part's share of all members.
    *
    * @param completeness whether each member is known to be in the right part
    */
@@ -143,8 +139,8 @@ public final class Partition {
   }
 
   /**
-   * Returns the share of a non-empty subset of the nodes or installations that have the property.
-   * Its percentage never exceeds that of all who have it.
+   * Returns the share of all members that {@code part} makes up. The part must be a non-empty
+   * subset of the members that have the property, and its percentage never exceeds theirs.
    */
   public Proportion withinYes(Group part) {
     var inside = inside(YES, part);

@@ -31,8 +31,7 @@ public record Proportion(
   }
 
   /**
-   * Returns a copy without a count or a percentage, which outputs show as unknown. Only a {@link
-   * Survey} decides when that is needed.
+   * Returns a copy that outputs show as unknown. Only a {@link Survey} decides when that is needed.
    */
   Proportion asUnknown() {
     return new Proportion(null, null, null, null, total);
@@ -43,9 +42,9 @@ public record Proportion(
   }
 
   /**
-   * Returns whether two shares differ by clearly more than rounding can explain. Neighboring
-   * rounded values do not, because 49 and 51 are shown as 40 and 60. The result depends only on the
-   * published numbers, so it reveals nothing more.
+   * Returns whether two published shares differ by clearly more than rounding can explain, and
+   * false if either is unknown. Neighboring rounded counts are not enough, because 49 and 51 are
+   * shown as 40 and 60. Only published numbers are used, so the result reveals nothing more.
    */
   public boolean differsFrom(Proportion other, Threshold threshold) {
     if (isUnknown() || other.isUnknown() || isNobody() || other.isNobody()) {
@@ -61,7 +60,6 @@ public record Proportion(
     return (count == null ? hiddenCount : count.number().longValue()) / total.number().longValue();
   }
 
-  /** Returns a copy whose percentage has no decimal, for use in a sentence. */
   public Proportion inWholePercent() {
     return count != null && percent != null && percent.number() instanceof Double
         ? new Proportion(count, count.wholePercentOf(total), null, null, total)

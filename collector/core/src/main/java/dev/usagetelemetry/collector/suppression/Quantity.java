@@ -9,8 +9,8 @@ import java.util.List;
 final class Quantity {
 
   /**
-   * A unit such as GB, with its size in base units. It is used for numbers of at least {@code
-   * from}.
+   * A display unit such as GB, which equals {@code size} base units (such as bytes) and is used
+   * from {@code from} base units upward.
    */
   private record Scale(double from, double size, String name) {}
 
@@ -43,7 +43,6 @@ final class Quantity {
 
   private Quantity() {}
 
-  /** Formats a number briefly, such as "1,200", "3.4 million", "50 GB" or "17 min". */
   static String of(long number, Unit unit) {
     return switch (unit) {
       case NONE -> scaled((double) number, OF_THINGS, 3);

@@ -31,8 +31,8 @@ record Rounded(long shown, long least, long most) {
   }
 
   /**
-   * Replaces the published number by {@code rounded}, but not below {@code min}. The bounds allow
-   * for the errors of both this count and the replacement.
+   * Returns the result of rounding this count again, to {@code rounded} but not below {@code min}.
+   * The bounds for the true count allow for the errors of both roundings.
    */
   Rounded shownAs(Rounded rounded, long min) {
     return new Rounded(
@@ -42,8 +42,8 @@ record Rounded(long shown, long least, long most) {
   }
 
   /**
-   * Caps this count at the count of the whole that it is a part of, which separate rounding could
-   * otherwise exceed.
+   * Returns a copy whose published count and upper bound do not exceed those of {@code whole}. A
+   * part that is rounded separately could otherwise look larger than its whole.
    */
   Rounded within(Rounded whole) {
     return new Rounded(Math.min(shown, whole.shown), least, Math.min(most, whole.most));

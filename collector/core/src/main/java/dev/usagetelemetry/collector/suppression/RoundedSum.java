@@ -11,18 +11,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RoundedSum implements Records.Aggregate {
 
-  /**
-   * The SQL aggregates that combine the rows of {@link #partial} into one instance of this class.
-   */
+  /** The SQL aggregates that combine the rows of {@link #partial} into one sum. */
   public static final String SQL =
       Sum.sql("counts") + ", sum(highest), " + Headcount.atLeastSql("rounded");
 
   private final Sum sum;
 
-  /** The sum if each rounded count had the highest value that it may represent. */
+  /**
+   * The upper bound of the sum, in which each count that an agent rounded down has the highest
+   * value that it may represent.
+   */
   private final double highest;
 
-  /** A lower bound of the number of installations that may have rounded a count. */
+  /**
+   * A lower bound of the number of installations whose agent may have rounded its count down for
+   * privacy.
+   */
   private final long rounded;
 
   private RoundedSum(Sum sum, double highest, long rounded) {
@@ -32,11 +36,12 @@ public final class RoundedSum implements Records.Aggregate {
   }
 
   /**
-   * Returns the SQL aggregates that sum a count for each installation. The rows must have the
-   * column {@code _is_coarse}.
+   * Returns the SQL aggregates that sum a count and its upper bound for each installation. The rows
+   * must have the column {@code _is_coarse}, which is true if the agent may have rounded its counts
+   * down.
    *
    * @param scaled maps the SQL for a count to the SQL for the value that is added, such as that
-   *     count per day
+   * count per day
    */
   public static String partial(String count, UnaryOperator<String> scaled) {
     return "%s, highest: sum((%s)::DOUBLE), rounded: count(CASE WHEN _is_coarse AND %s > 1 THEN 1 END)"
@@ -46,7 +51,7 @@ public final class RoundedSum implements Records.Aggregate {
             count);
   }
 
-  /** Returns this sum, scaled up to a fleet that is larger by the given factor. */
+  /** Returns this sum multiplied by a factor, to extrapolate it to a larger fleet. */
   public RoundedSum times(double factor) {
     return new RoundedSum(sum.times(factor), highest * factor, rounded);
   }
@@ -60,9 +65,8 @@ public final class RoundedSum implements Records.Aggregate {
   }
 
   /**
-   * Returns the highest sum that the agents' rounded counts allow, or null if it equals the lowest
-   * or is hidden. The difference comes only from installations that round, so there must be enough
-   * of them.
+   * Returns the upper bound of a sum of rounded-down counts, or null if it is hidden or equals the
+   * lower bound. Enough installations must round, because only they cause the difference.
    */
   public @Nullable Figure atMost(Threshold threshold) {
     var lower = atLeast(threshold);

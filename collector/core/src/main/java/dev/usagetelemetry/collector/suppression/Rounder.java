@@ -14,8 +14,8 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns the step to which counts of nodes are rounded: {@code minGroup} times the rounded
-   * average of nodes per installation, or 1 if nothing is hidden.
+   * Returns the multiple to which node counts are rounded: {@code minGroup} times the rounded
+   * average of nodes per installation, or 1 if {@code minGroup} is 1.
    */
   long step(Headcount all) {
     return minGroup <= 1
@@ -24,9 +24,9 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns a published upper limit for a hidden group's nodes. A few installations may have any
-   * number of nodes, so it is the lowest of three fixed limits that fits: {@code minGroup}, the
-   * rounding step, or the total. None of these depends on the group's size.
+   * Returns a publishable upper limit for a hidden group's nodes: {@code minGroup} or the rounding
+   * {@link #step} if the group is below it, or else the total. These fixed values do not reveal the
+   * group's size.
    */
   long limit(Headcount small, Headcount all) {
     return small.count() < minGroup
@@ -35,12 +35,11 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Rounds one part of a whole. An empty part stays 0, and a part without a rest equals the whole.
-   * If the part or its rest is a small group, the result depends only on that group's {@link
-   * #limit}, not on its size. Any other part is rounded to a multiple of {@code minGroup}, but kept
-   * below the whole.
+   * Rounds one part of a whole, normally to a multiple of {@code minGroup}. If the part or the rest
+   * has too few installations, that group's {@link #limit} is used in place of its size, which must
+   * stay hidden.
    *
-   * @param whole the published count of both groups together
+   * @param whole the published count of the part and the rest together
    */
   Rounded part(Headcount part, Headcount rest, Rounded whole) {
     if (part.count() == 0 || minGroup <= 1) {
@@ -53,8 +52,8 @@ record Rounder(int minGroup) {
     } else if (rest.isSmall(minGroup)) {
       var limit = limit(rest, part.plus(rest));
       var least = Math.max(minGroup, whole.least() - limit + 1);
-      // If the hidden rest may have many nodes, the middle of the possible range could be far too
-      // high, so the lower bound is published.
+      // The midpoint of the possible range is published only if the hidden group has fewer than
+      // minGroup nodes. Otherwise it could be far too high, so the lower bound is used.
       var shown = limit == minGroup ? Math.max(minGroup, whole.shown() - limit / 2) : least;
       return new Rounded(shown, least, whole.most() - 1);
     }
@@ -66,13 +65,13 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns the approximate size of a large group next to a hidden group: the sum of both, minus
-   * the nodes of half a smallest publishable group. If the few hidden installations have far more
-   * nodes than that, the deduction grows in steps of a factor of four, because the result would
-   * otherwise be far too high.
+   * Returns an approximate node count for a large group, so that a hidden group cannot be computed
+   * from the total. It is the sum of both groups, minus about half the nodes of a smallest
+   * publishable group. For a far larger hidden group, the deduction grows by factors of four, or
+   * the result would be far too high.
    *
    * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
-   *     is the same on all days
+   * is the same on all days
    */
   Rounded blur(Headcount large, Headcount hidden, long mostHidden) {
     var both = large.plus(hidden);
@@ -94,7 +93,7 @@ record Rounder(int minGroup) {
 
   /**
    * Returns a part's share of a whole. The percentage has a decimal only with {@code --min-group
-   * 1}, when no count is rounded.
+   * 1}.
    */
   Proportion proportion(Rounded part, Rounded whole) {
     var count = new Figure(part.shown());
@@ -104,8 +103,9 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns a share with the given percentage, or with a range if the true percentage may be more
-   * than 5 points away.
+   * Returns a part's share of a whole with the given percentage. If rounding may have put that
+   * percentage more than 5 points off, or shows a mere part as 100%, the bounds of the true
+   * percentage replace it.
    */
   Proportion proportion(Rounded part, Rounded whole, Figure percent) {
     var least = 100.0 * part.least() / whole.most();

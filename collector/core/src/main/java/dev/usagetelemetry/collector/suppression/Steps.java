@@ -6,23 +6,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Groups numbers into ranges that begin at 1, 2, 5, 10, 20 and so on, and merges neighboring ranges
- * that have few installations.
+ * Groups numbers into steps (ranges that begin at 1, 2, 5, 10, 20 and so on), and merges
+ * neighboring steps that have too few installations to publish.
  */
 final class Steps {
 
   /**
-   * The lower end of the last range, which has no upper end because ten times this value exceeds a
-   * long.
+   * The lower end of the highest range of a histogram. That range has no upper end, because ten
+   * times this value exceeds a long.
    */
   private static final long LAST = 1_000_000_000_000_000_000L;
 
   private Steps() {}
 
   /**
-   * Returns an SQL expression for the lower end of a number's range, which is -1 for all negative
-   * numbers. A logarithm may be rounded up just below a power of ten, so it is lowered slightly,
-   * and the leading digit may then be 10.
+   * Returns an SQL expression that rounds a number down to 1, 2, 5, 10, 20 and so on. Zero stays 0,
+   * and a negative number gives -1. The logarithm is lowered slightly because it may be rounded up
+   * just below a power of ten, so the list also has an entry for the leading "digit" 10.
    */
   static String lowerEnd(String number) {
     var value = "(%s)::BIGINT".formatted(number);
@@ -38,21 +38,18 @@ final class Steps {
    */
   record Range(Cell cell, long from, long to) {
 
-    /** Returns an SQL condition that is true if the given value lies in this range. */
     String condition(String value) {
       return "(%s) BETWEEN %d AND %d".formatted(value, from, to);
     }
   }
 
   /**
-   * Returns the bars of a chart of numbers, in ascending order. A step (such as 20 to 49) with
-   * enough installations is a range of its own. The rare steps between two such steps are merged
-   * until a range has enough installations. If all of them together are too few, {@link Grouping}
-   * moves their range into "other". There are no bars if a single one would cover every value.
+   * Returns the bars of a histogram, in ascending order. Each step (such as 20 to 49) with enough
+   * installations is a bar, and neighboring steps with too few are merged. A bar that is still too
+   * small is left for {@link Grouping} to hide.
    *
-   * <p>The ends of a range must not reveal the lowest or highest value of a single installation. So
-   * a range of rare steps begins where the previous range ends, and has no upper end if it is the
-   * last.
+   * <p>A bar's ends must not reveal the lowest or highest value of a single installation. So a
+   * merged bar begins where the previous bar ends, and has no upper end if it is the last.
    *
    * @param counts the nodes by the lower end of their step
    * @param unit the text after a number, such as " days"
@@ -104,7 +101,7 @@ final class Steps {
         : to < 1000 ? from + " to " + to + unit : number(from) + " to " + number(to + 1) + unit;
   }
 
-  /** Returns the highest value of the step that begins at the given number, such as 49 for 20. */
+  /** Returns the highest value of the range that begins at {@code step}, such as 49 for 20. */
   private static long highest(long step) {
     if (step <= 0) {
       return step;
@@ -119,7 +116,6 @@ final class Steps {
     return (step / power == 2 ? 5 * power : step / power == 5 ? 10 * power : 2 * power) - 1;
   }
 
-  /** Formats a round number briefly, such as 20k, 5M or 100G. */
   private static String number(long value) {
     var units = List.of("", "k", "M", "G", "T", "P");
     var rest = value;

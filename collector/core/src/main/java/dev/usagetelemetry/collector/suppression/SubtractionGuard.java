@@ -11,28 +11,27 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps two charts from revealing a small group when they are read together. If one chart's group
- * contains a group of another chart, a reader can subtract them, such as brokers that are
- * controllers from all brokers. If two groups have no node in common, a reader can subtract both
- * from all nodes. If such a subtraction would leave only a few installations, the numbers of the
- * second chart are rounded. That chart is left out only if these few installations have so many
- * nodes that rounding would not hide them.
+ * Keeps two charts from revealing a small group when they are read together. A reader can subtract
+ * one chart's bar from another's bar that contains it, such as controllers from all brokers, or two
+ * disjoint bars from all nodes. If that would leave only a few installations, the later chart is
+ * rounded, or left out if they have too many nodes for rounding to hide.
  */
 public final class SubtractionGuard {
 
   /**
-   * The nodes that remain when a reader subtracts one chart's group from another's.
+   * The nodes that a reader can count by subtracting the bars of two charts from each other or from
+   * the total.
    *
-   * @param installations the difference between the two groups' numbers of installations
-   * @param condition an SQL condition that selects the remaining nodes
+   * @param installations the result of the same subtraction for the numbers of installations
+   * @param condition an SQL condition that selects these nodes
    */
   private record Rest(long nodes, long installations, String condition) {}
 
   /**
    * A chart that is safe to publish.
    *
-   * @param installations for each group, the installations that have a node in it; an empty list if
-   *     these numbers would reveal a small group
+   * @param installations for each group, the number of installations with a node in it, or null if
+   * that is hidden. The list is empty if the chart is published without such numbers
    */
   public record Guarded(Division division, List<@Nullable Figure> installations) {}
 
@@ -48,8 +47,8 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Returns the charts that may be published, some of them rounded. Earlier charts take precedence,
-   * so the first chart is never changed.
+   * Returns the charts that may be published together. If two charts would reveal a small group by
+   * subtraction, the later one in the list is rounded or left out.
    */
   public static List<Guarded> of(Relation nodes, List<Division> divisions, Threshold threshold)
       throws SQLException {
@@ -60,7 +59,8 @@ public final class SubtractionGuard {
     var minGroup = rounder.minGroup();
     var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0);
     var guarded = new ArrayList<Guarded>();
-    // Maps the index of each published chart to the step to which its numbers are rounded.
+    // Maps the index of each published chart to the multiple to which its counts are rounded, or to
+    // 1 if they are left as they are.
     var steps = new TreeMap<Integer, Long>();
     var withInstallations = new BitSet();
     for (var second = 0; second < divisions.size(); second++) {
@@ -102,8 +102,9 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Returns whether the remainder of a subtraction is a small group. The difference of the
-   * installations is a lower bound, so the exact query is needed only if that difference is small.
+   * Returns whether the nodes left by subtracting two charts' bars belong to too few installations
+   * to publish. {@code rest.installations} is a lower bound, so the database is queried only if
+   * that is small.
    */
   private boolean isSmall(Rest rest) throws SQLException {
     var minGroup = rounder.minGroup();
@@ -112,9 +113,9 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Counts the installations that have a node in each group, approximately where an exact count
-   * would reveal a small group. If only a few clusters are in several groups, they are deducted
-   * from the two largest groups, so that the counts add up to the total.
+   * Returns the number of installations in each of a chart's groups, or null for a group without a
+   * published count. The numbers are adjusted where comparing them with the total would reveal a
+   * few installations, such as clusters that have nodes in several groups.
    */
   private List<@Nullable Figure> installations(int at, Division division) {
     var total = overlaps.installations();
@@ -161,9 +162,10 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Returns the nodes that a reader could count by subtraction: the difference if one group
-   * contains the other, or the nodes outside both if they are disjoint. Returns null if they
-   * overlap partly, or if either has no SQL condition.
+   * Returns the nodes that a reader could count from bar {@code a} of chart {@code first} and bar
+   * {@code b} of chart {@code second}: the difference if one contains the other, or the nodes
+   * outside both if they are disjoint. Returns null if they overlap partly, or if either has no SQL
+   * condition.
    */
   private @Nullable Rest rest(int first, int a, int second, int b) {
     var inA = divisions.get(first).groups().get(a).condition();

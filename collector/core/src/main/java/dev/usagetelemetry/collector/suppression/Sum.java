@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Sum implements Records.Aggregate {
 
   /**
-   * The columns by which a sum first groups nodes into installations. Several installations may
-   * share a {@code _slot}, which can only cause more to be hidden.
+   * The GROUP BY columns that gather nodes into installations before they are summed. {@code _slot}
+   * is a bucket that several installations may share, which can only cause more sums to be hidden.
    */
   public static final String BY_INSTALLATION = "_slot, _share";
 
@@ -54,10 +54,7 @@ public final class Sum implements Records.Aggregate {
         .formatted(name, number);
   }
 
-  /**
-   * Returns the SQL aggregates that combine the rows of {@link #partial} with this name into one
-   * sum.
-   */
+  /** Returns the SQL aggregates that combine the rows of {@link #partial} into one sum. */
   public static String sql(String name) {
     return "sum(%1$s_reporters) > 0, %2$s, %3$s, sum(%1$s_total), max(if(_slot IS NULL, %1$s_largest, %1$s_total))"
         .formatted(
@@ -66,7 +63,6 @@ public final class Sum implements Records.Aggregate {
             Headcount.atLeastSql(name + "_contributors"));
   }
 
-  /** Returns this sum, scaled up to a fleet that is larger by the given factor. */
   Sum times(double factor) {
     return new Sum(isReported, reporters, contributors, total * factor, largest * factor);
   }
@@ -74,8 +70,8 @@ public final class Sum implements Records.Aggregate {
   /**
    * Returns a copy of this sum with the total {@code other}.
    *
-   * @param differing the number of installations that cause the difference, which must be large
-   *     enough for the new total to be published
+   * @param differing the number of installations that cause the change. The new total is hidden if
+   * they are too few
    */
   Sum withTotal(double other, long differing) {
     return new Sum(isReported, reporters, differing, other, largest);
@@ -86,9 +82,9 @@ public final class Sum implements Records.Aggregate {
   }
 
   /**
-   * Returns the total with two significant digits, or null if too few installations contribute or
-   * one contributes more than half. With {@code --min-group 1} it is exact. It is also null if
-   * nobody reports the number, or if it is too large for a long.
+   * Returns the total with two significant digits, or null if it is unreported, reaches half of a
+   * long's maximum, comes from too few installations, or is more than half from a single one. With
+   * {@code --min-group 1}, the last two rules do not apply, and all digits are kept.
    */
   public @Nullable Figure figure(Threshold threshold) {
     if (!isReported || total >= Long.MAX_VALUE / 2.0) {

@@ -5,19 +5,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Counts the nodes, installations or services that have a property (yes), lack it (no) or cannot be
- * checked (unknown), and records whether all messages could be read.
+ * Counts the members (nodes, installations or services) that have a property (yes), lack it (no) or
+ * cannot be checked (unknown). Instances are immutable.
  *
  * <p>This class alone decides whether an output may say "nobody" (contributing/decisions/0042).
- * That requires at least one member, no unknown member and no missing message. Otherwise a zero is
- * published as unknown. Instances are immutable.
+ * That requires at least one member, no unknown member and no missing data. Otherwise a zero is
+ * published as unknown.
  */
 public final class Survey {
 
   /**
-   * The share of the nodes, installations or services with one result (yes, no or unknown).
+   * The share of a survey's members that gave one result (yes, no or unknown).
    *
-   * @param limit if their count is hidden, a number that the count stays below
+   * @param limit an upper limit for their count, which is used if the count is hidden
    */
   record Group(Proportion share, Figure limit) {}
 
@@ -34,8 +34,9 @@ public final class Survey {
   }
 
   /**
-   * Returns a survey in which all {@code members} have the same result, as an input for {@link
-   * #sum}.
+   * Returns a survey in which all members have the given result, as an input for {@link #sum}.
+   *
+   * @param members the number of members
    */
   public static Survey unanimous(Ternary answer, Figure members) {
     var count = members.number().longValue();
@@ -47,11 +48,11 @@ public final class Survey {
   }
 
   /**
-   * Adds up surveys that have no member in common. The sum uses only numbers that are published
-   * anyway: a hidden group counts as unknown, with the upper limit of its size.
+   * Adds up surveys that have no member in common. Only published numbers are used, so a group
+   * whose count is hidden is added to the unknown members, with the upper limit of its size.
    *
    * @param completeness whether the list covers all members. The sum is also incomplete if any part
-   *     is
+   * is
    */
   public static Survey sum(List<Survey> parts, Completeness completeness) {
     var yeses = shown(parts, part -> part.yes);
@@ -94,40 +95,40 @@ public final class Survey {
   }
 
   /**
-   * Returns the share of the nodes, installations or services that have the property. A zero
-   * becomes unknown unless there is at least one, all were checked, and no message is missing.
+   * Returns the share of the surveyed members that have the property. A zero is reported as unknown
+   * if the survey has no members, a member could not be checked, or data is missing.
    */
   public Proportion yes() {
     return subsetOfYes(yes.share);
   }
 
   /**
-   * Returns {@code subset}, a part of those that have the property, but turns a zero into unknown
-   * unless the survey is non-empty, all were checked, and no message is missing.
+   * Returns the given share of some members that have the property. A zero is reported as unknown
+   * if the survey has no members, a member could not be checked, or data is missing.
    */
   Proportion subsetOfYes(Proportion subset) {
     return subset.isNobody() && !isConclusive() ? subset.asUnknown() : subset;
   }
 
   /**
-   * Returns the share of the nodes, installations or services that could not be checked for the
-   * property. If messages are missing, a zero becomes unknown.
+   * Returns the share of the surveyed members that could not be checked. If data is missing, even a
+   * zero is reported as unknown.
    */
   public Proportion unknown() {
     return unknown.share.isNobody() && !isComplete() ? unknown.share.asUnknown() : unknown.share;
   }
 
   /**
-   * Returns the share of the nodes, installations or services that are known to lack the property.
-   * It is a lower bound, and does not prove that none has the property.
+   * Returns the share of the surveyed members that are known to lack the property. It is a lower
+   * bound, and does not prove that none has the property.
    */
   public Proportion no() {
     return no.share;
   }
 
   /**
-   * Returns whether certainly none of the surveyed nodes, installations or services has the
-   * property: there is at least one, each is known to lack it, and no message is missing.
+   * Returns whether the survey has members, all are known to lack the property, and no data is
+   * missing.
    */
   public boolean isAllClear() {
     return yes().isNobody();
@@ -137,7 +138,6 @@ public final class Survey {
     return yes.share.total().isZero();
   }
 
-  /** Returns a copy in which those that have the property and those that lack it are swapped. */
   public Survey negated() {
     return new Survey(no, unknown, yes, completeness);
   }

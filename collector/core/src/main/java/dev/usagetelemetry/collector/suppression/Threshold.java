@@ -12,11 +12,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that turn counts into publishable {@link Figure}s. A group is small if fewer than
- * {@code --min-group} installations are known to be behind it, however many nodes it has. A count
- * of nodes is therefore passed as a {@link Headcount}, while a plain number is a count of
- * installations. Each rule returns null for a number that it hides. The rules for sums are in
- * {@link Sum}, and those for lines in {@link Trend}.
+ * The rules that turn counts into publishable {@link Figure}s, or into null for a hidden number. A
+ * group is small if fewer than {@code --min-group} installations are known to be behind it, however
+ * many nodes it has. So a count of nodes is passed as a {@link Headcount}, while a plain count is
+ * of installations. {@link Sum} and {@link Trend} have the rules for sums and line charts.
  */
 public final class Threshold {
 
@@ -26,7 +25,7 @@ public final class Threshold {
   /**
    * Creates the threshold. Only the command line does so, from {@code --min-group}.
    *
-   * @param minGroup the number of installations that a group needs to be published
+   * @param minGroup the smallest number of installations whose group may be published
    */
   public Threshold(int minGroup) {
     this.minGroup = minGroup;
@@ -34,22 +33,21 @@ public final class Threshold {
   }
 
   /**
-   * Returns the minimum group size, so that an output can state it. Code that makes figures must
-   * call one of the rules instead of comparing with this number.
+   * Returns the minimum group size, for outputs to state. Code that makes figures must call this
+   * class's rules instead of comparing with it.
    */
   @JsonValue
   public int minGroup() {
     return minGroup;
   }
 
-  /** Returns whether even single installations may be shown, as with {@code --min-group 1}. */
   public boolean hidesNothing() {
     return minGroup <= 1;
   }
 
   /**
-   * Returns an exact count of installations, or null if they are too few. For one of several counts
-   * that add up to a total, use {@link #breakdown}.
+   * Returns the number of installations as a figure, or null if it is below the minimum group size.
+   * For one of several counts that add up to a total, use {@link #breakdown}.
    */
   public @Nullable Figure count(long installations) {
     return installations < minGroup ? null : new Figure(installations);
@@ -62,34 +60,30 @@ public final class Threshold {
     return group.isEnough(minGroup) ? new Figure(group.count()) : null;
   }
 
-  /** Returns an exact count of installations, or null if it is zero or too small. */
   public @Nullable Figure nonZeroCount(long installations) {
     return installations == 0 ? null : count(installations);
   }
 
   /**
-   * Returns an exact count of installations, or null if it is too small. Zero is returned as a
-   * figure, because it singles nobody out.
+   * Returns the number of installations as a figure, or null if it is above zero but below the
+   * minimum group size. A zero singles nobody out.
    */
   public @Nullable Figure countOrZero(long installations) {
     return installations == 0 ? new Figure(0) : count(installations);
   }
 
-  /** Returns the number that a hidden count of installations is said to be "fewer than". */
+  /** Returns the N in "fewer than N", the words that replace a hidden count of installations. */
   public Figure limit() {
     return new Figure(minGroup);
   }
 
-  /**
-   * Adds up counts that are already published, which reveals nothing new. The sum of no counts is
-   * zero.
-   */
+  /** Adds up counts that are already published, which reveals nothing new. */
   public Figure total(List<Figure> shown) {
     return new Figure(shown.stream().mapToLong(each -> each.number().longValue()).sum());
   }
 
   /**
-   * Returns the publishable groups of a chart in which each node is in exactly one group.
+   * Returns the publishable counts of a chart in which each node is in exactly one group.
    *
    * @param nodes the nodes by their group's label
    */
@@ -98,32 +92,33 @@ public final class Threshold {
   }
 
   /**
-   * Returns each day's publishable groups for a chart over time. Whether numbers must be
-   * approximate is decided once for all days.
+   * Returns each day's publishable groups for a chart over time. Whether counts must be approximate
+   * to hide a small group is decided once for all days.
    */
   public <K> Map<K, Breakdown> breakdowns(SortedMap<K, Map<String, Headcount>> days) {
     return Grouping.ofDays(rounder, days);
   }
 
   /**
-   * Returns whether both a part and its total may be published, which requires that neither the
-   * part nor the rest is a small group.
+   * Returns whether two counts of installations, a part and its total, may both be published. The
+   * part and the difference must each be zero or at least the minimum group size.
    */
   public boolean maySetApart(long part, long total) {
     return !isSmall(part) && !isSmall(total - part);
   }
 
   /**
-   * Returns the lower end of a range of installations. A lower end below the threshold is published
-   * as 1, which reveals nothing.
+   * Returns the lower end to publish for an estimated range of installations: {@code from}, or 1 if
+   * that is below the minimum group size.
    */
   public Figure lowerEnd(long from) {
     return new Figure(from < minGroup ? 1 : from);
   }
 
   /**
-   * Returns the upper end of a range of installations, or null if it is too small. It is raised if
-   * its distance from the lower end would reveal a small group.
+   * Returns the upper end to publish for a range of installations, or null if {@code to} is below
+   * the minimum group size. A nonzero width below that size is raised to it, so that the width
+   * reveals no small group.
    */
   public @Nullable Figure upperEnd(long from, long to) {
     return to < minGroup ? null : new Figure(isSmall(to - from) ? from + minGroup : to);
@@ -139,8 +134,8 @@ public final class Threshold {
   }
 
   /**
-   * Returns the {@link #rounded} size of a part of a published group. The result never exceeds the
-   * group's count, and is null if either is hidden.
+   * Returns the {@link #rounded} size of a part of a group, capped at the group's published count,
+   * or null if either count is hidden.
    */
   public @Nullable Figure roundedPartOf(Proportion group, Headcount part) {
     var all = group.count();
@@ -149,9 +144,9 @@ public final class Threshold {
   }
 
   /**
-   * Rounds the cells of a cross table down to a multiple of {@link #step}. A cell below that step
-   * becomes null. The result is empty if a cell has many nodes of only a few installations, which
-   * rounding would not hide.
+   * Rounds each cell of a cross table down to a multiple of {@link #step}, or to null if it is
+   * below that step. The result is empty if a cell reaches the step with too few installations,
+   * which rounding would not hide.
    *
    * @param all the nodes of all cells
    */
@@ -168,7 +163,7 @@ public final class Threshold {
   }
 
   /**
-   * Returns the multiple to which the cells of a cross table are rounded down: about the nodes of a
+   * Returns the multiple to which a cross table's cells are rounded down: about the nodes of a
    * smallest publishable group.
    */
   public Figure step(Headcount all) {
@@ -176,12 +171,12 @@ public final class Threshold {
   }
 
   /**
-   * Returns the share that has a property among those that report it, for a chart that {@link
-   * SubtractionGuard} does not check. The count and its total are rounded where they would reveal
-   * how many lack the property or do not report it.
+   * Returns the share of nodes or installations that have a property, among those that report it.
+   * The count and its total are rounded to hide small groups, for a chart that {@link
+   * SubtractionGuard} does not check.
    *
    * @param silent the members whose messages lack the property's field
-   * @return null if too few report the property
+   * @return null if too few installations report the property
    */
   public @Nullable Proportion proportion(Headcount with, Headcount without, Headcount silent) {
     var reporting = with.plus(without);
@@ -195,11 +190,11 @@ public final class Threshold {
   }
 
   /**
-   * Returns the publishable shares of those {@code with} and {@code without} a property, among
-   * those that report it, or null if too few report it.
+   * Returns the publishable shares of the members {@code with} and {@code without} a property,
+   * among those that report it, or null if too few installations report it.
    *
-   * @param completeness incomplete if any member that could have reported the property has not done
-   *     so
+   * @param silent the members whose messages lack the property's field
+   * @param completeness if incomplete, a zero for {@code with} is published as unknown
    */
   public @Nullable Survey survey(
       Headcount with, Headcount without, Headcount silent, Completeness completeness) {
@@ -217,16 +212,19 @@ public final class Threshold {
   }
 
   /**
-   * Rounds three groups for publication: those that have a property, the unknown ones, and those
-   * that lack it, in that order. It is for a table that {@link SubtractionGuard} does not check.
+   * Prepares three groups for a table that {@link SubtractionGuard} does not check, and rounds
+   * their counts where needed to hide small groups.
+   *
+   * @param groups the members that have a property, the unknown ones, and those that lack it, in
+   * that order
    */
   public Partition partition(List<Partition.Group> groups) {
     return Partition.of(rounder, groups);
   }
 
   /**
-   * Returns the percentages of counts that are already published. They have one decimal, and add up
-   * to exactly 100.
+   * Returns each published count's percentage of their sum. The percentages have one decimal, and
+   * add up to exactly 100.
    */
   public List<Figure> percents(List<Figure> shown) {
     var counts = shown.stream().map(each -> each.number().longValue()).toList();
@@ -234,8 +232,9 @@ public final class Threshold {
   }
 
   /**
-   * Returns a fraction of time in whole percent, rounded down, but not from above 0 to 0. It is a
-   * mean over installations, so the result is null if they are too few.
+   * Converts a fraction of time (0 to 1) into whole percent. It rounds down, but a fraction above 0
+   * gives at least 1. The fraction is a mean over installations, so the result is null if they are
+   * too few to publish.
    */
   public @Nullable Figure percentOfTime(double share, long installations) {
     return installations < minGroup
@@ -244,9 +243,9 @@ public final class Threshold {
   }
 
   /**
-   * Returns a group's number of installations times {@code toExposure / fromExposure}, which are
-   * amounts of observation such as node-days. A reader may know both and undo the scaling, so a
-   * small group gives null.
+   * Scales a group's installations (its {@code shares}) by {@code toExposure / fromExposure}, which
+   * are amounts of observation such as node-days. Returns null if the group has members but too few
+   * installations, because a reader could undo the scaling.
    */
   public @Nullable Figure extrapolated(Headcount group, double fromExposure, double toExposure) {
     return group.isSmall(minGroup)
@@ -255,16 +254,16 @@ public final class Threshold {
   }
 
   /**
-   * Returns the given median of a group as a figure, or null if the group has too few
-   * installations.
+   * Returns a median that the caller has computed, or null if its group is empty or has too few
+   * installations to publish.
    */
   public @Nullable Figure median(long value, Headcount all) {
     return all.isEnough(minGroup) ? new Figure(value) : null;
   }
 
   /**
-   * Returns a point in time in seconds since 1970 with {@code --min-group 1}, and otherwise null,
-   * because it could identify a single server.
+   * Returns the moment in seconds since 1970 if {@code --min-group} is 1. Otherwise returns null,
+   * because a time could identify a single server.
    */
   public @Nullable Figure time(Instant moment) {
     return hidesNothing() ? new Figure(moment.getEpochSecond()) : null;
@@ -274,12 +273,10 @@ public final class Threshold {
     return installations > 0 && installations < minGroup;
   }
 
-  /** Returns the words that replace a hidden count in a sentence, such as "fewer than 20". */
   public String fewerThan() {
     return "fewer than " + minGroup;
   }
 
-  /** Returns the words that say what counts are rounded to, such as "a multiple of 20". */
   public String multiple() {
     return "a multiple of " + minGroup;
   }

@@ -7,22 +7,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules for publishing a line over days. A single gap among zeros would reveal the day on which
- * a few installations did something, and so would a single dip in a line that otherwise includes
- * everybody. So if a line has days with "a few" and days with "nobody", it shows both alike. The
- * same holds for "all but a few" and "everybody".
+ * Hides small groups in a line chart over days. A single gap among zeros, or a single dip in a line
+ * of all nodes, would reveal the day on which a few installations did something. So "a few" and
+ * "none" are shown alike, as are "all but a few" and "all".
  */
 public final class Trend {
 
-  /** The nodes of one day that have a property, and those that do not. */
+  /** One day's nodes with and without a property. */
   public record Day(Headcount with, Headcount without) {}
 
   private Trend() {}
 
   /**
-   * Returns the rounded number of nodes for each day that may be published. The line keeps its
-   * level until the nodes have changed by half a rounding step, so that 49, 51, 49 is not drawn as
-   * 40, 60, 40.
+   * Returns the publishable number of nodes with a property for each day, and omits the days that
+   * must be hidden. Changes of less than half the minimum group size do not move a rounded line, so
+   * that 49, 51, 49 is not drawn as 40, 60, 40.
    */
   public static Map<LocalDate, Figure> of(Map<LocalDate, Day> days, Threshold threshold) {
     var minGroup = threshold.minGroup();
@@ -58,8 +57,8 @@ public final class Trend {
   }
 
   /**
-   * Returns the figures of a line. If any day is hidden, the zeros are left out too, so that a gap
-   * does not reveal a small group.
+   * Returns a line chart's figures without its hidden days. If any day is hidden, the zeros are
+   * left out too (except with {@code --min-group 1}), so that a gap does not reveal a small group.
    *
    * @param line has an empty value for a hidden day, and no entry for a day without messages
    */
