@@ -19,10 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Converts the figures of all products into Prometheus metrics and into the tables of the command
- * {@code query}.
- */
+/** Converts all figures into Prometheus metrics and {@code query} tables. */
 public final class Exports {
 
   private static final Set<String> WITH_HISTORY =
@@ -59,10 +56,7 @@ public final class Exports {
           .flatMap(List::stream)
           .toList();
 
-  /**
-   * The tables that {@code query} offers. They have the same figures as the page, with the same
-   * groups hidden.
-   */
+  /** The tables of the command {@code query}. They hide the same small groups as the page. */
   public static final List<Table> TABLES =
       Stream.of(
               List.of(PRODUCTS, CHANGES),

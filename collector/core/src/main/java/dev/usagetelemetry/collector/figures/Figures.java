@@ -25,16 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All published figures, from which the page, figures.json, the metrics and the queries are made.
- * Each number is a {@link Figure}.
  *
  * @param made the day on which the figures were computed
- * @param threshold the number of installations that a group needs to be shown
  * @param fleet a table of all products side by side; null if small groups are hidden or no product
- *     is active
- * @param products the products that have, or once had, enough installations
- * @param inventory the figures of all products together; null if there is no active product
- * @param notes sentences about data that is missing from these figures
- * @param services the table of services; null without {@code --own-fleet} or an active product
+ * is active
+ * @param products the products that have, or once had, enough installations to be shown
+ * @param inventory the figures of all products together; null if no product is active
+ * @param notes sentences about missing data
+ * @param services null unless {@code --own-fleet} is given and a product is active
  * @param knowledge the dates of the advisories and of the support data
  */
 public record Figures(
@@ -60,28 +58,23 @@ public record Figures(
   }
 
   /**
-   * The figures of one product. The components are keys of figures.json.
+   * The figures of one product.
    *
    * @param day the last finished day with messages; with {@code --min-group 1}, today if there is
-   *     no other
+   * no other
    * @param nodes the nodes that reported on that day; null if they belong to too few installations
-   * @param tests the rounded number of short-lived nodes; 0 if they are too few to be shown
-   *     separately
-   * @param headlines the numbers at the top of the page
-   * @param changes sentences about what has changed in the last month
-   * @param crosses the tables of one field by another, for the fields in {@code --cross}
-   * @param uses the use of each feature that is counted
-   * @param totals the sums of the counts that have a chart
-   * @param versions the versions that are shown, the newest first, which sets the order and colors
-   *     of all charts
+   * @param tests the rounded number of short-lived nodes; 0 if they are too few or are not counted
+   * separately
+   * @param changes sentences about recent changes
+   * @param crosses the tables of one field by another, for {@code --cross}
+   * @param versions the versions in the charts over time, the newest first, which sets their order
+   * and colors
    * @param sections the heading of each section of a message, by its key
-   * @param tallies the fields that count by token
    * @param deprecations the deprecated features, the most used first
-   * @param exposure who has known vulnerabilities; null if no advisories were given
-   * @param counted whether the nodes are servers or server starts
-   * @param today the unfinished day, if the active installations include it
-   * @param trends lines over time for the Java versions, flags and tokens
-   * @param statements the risks for the page's first screen, including those that nobody has
+   * @param exposure who has known vulnerabilities; null if no advisories were given or too few
+   * installations are active
+   * @param today the unfinished day, if the figures include it besides a finished day
+   * @param statements the risks for the top of the page, including those that nobody has
    */
   public record ProductFigures(
       String id,

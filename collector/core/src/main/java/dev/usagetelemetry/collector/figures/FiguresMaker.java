@@ -40,11 +40,10 @@ public final class FiguresMaker {
   }
 
   /**
-   * Computes the figures.
+   * Computes the figures from each product's Parquet files.
    *
-   * @param files the Parquet files of each product
-   * @param today the unfinished day. It is included only with {@code --min-group 1}, because two
-   *     public pages of that day could differ by a single node
+   * @param today the unfinished day, which a public page leaves out, because two pages of that day
+   * could differ by a single node
    */
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
     var made = new ArrayList<ProductMaker.Made>();
@@ -57,8 +56,7 @@ public final class FiguresMaker {
       gaps.put(product.id(), own);
       DayNotes.damaged(product, own).ifPresent(notes::add);
     }
-    // A product's unreadable days count for the whole fleet, even if it has no readable day and so
-    // no figures.
+    // Even a product without a readable day, and so without figures, adds its gaps to the fleet.
     var gapsOfFleet = Gaps.union(gaps.values());
     var services = new ServicesMaker(products, policy, today, gapsOfFleet);
     try (var database = DuckDb.inMemory(data.scratch())) {
@@ -68,8 +66,7 @@ public final class FiguresMaker {
         var days = policy.threshold().hidesNothing() ? all : all.headMap(today, false);
 
         if (product.isPresent() && !days.isEmpty()) {
-          // Each product gets its own connection, because closing it frees that product's temporary
-          // tables.
+          // Closing a product's own connection frees its temporary tables.
           try (var connection = database.duplicate();
               var archived =
                   new ArchivedDays(

@@ -9,10 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how recent the downloaded data about vulnerabilities and support is. A component is null if
- * no such file was given.
- *
- * @param support the date of the end-of-support data
+ * The dates of the collector's advisories and of its end-of-support data. Each is null if the
+ * collector was given no such file.
  */
 public record Knowledge(@Nullable AsOf advisories, @Nullable AsOf support) {
 
@@ -24,8 +22,8 @@ public record Knowledge(@Nullable AsOf advisories, @Nullable AsOf support) {
   }
 
   /**
-   * Returns a note for each download that is out of date. The notes name no file, because the page
-   * may be public.
+   * Returns a note if the advisories are out of date, and one if the support dates are. The notes
+   * name no file, because the page may be public.
    */
   List<Note> notes(LocalDate today) {
     var notes = new ArrayList<Note>();

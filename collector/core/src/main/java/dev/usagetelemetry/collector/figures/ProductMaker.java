@@ -53,14 +53,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Computes all figures of one product, by calling the makers of its charts and headlines. */
+/** Computes all figures of one product. */
 final class ProductMaker {
 
   /**
    * The results for one product.
    *
-   * @param census its contribution to the table of all products, if enough installations are active
-   * @param row its row in the overview of the fleet, only with {@code --min-group 1}
+   * @param census its input to the figures of all products, if enough installations are active
+   * @param row its row in the table of products, only with {@code --min-group 1}
    */
   record Made(ProductFigures figures, Optional<Census> census, Optional<Row> row) {}
 
@@ -102,7 +102,7 @@ final class ProductMaker {
 
   /**
    * Computes a product's figures, or returns nothing if the product has never had enough
-   * installations to be shown. A product that had enough in the past keeps its history.
+   * installations to be shown.
    */
   static Optional<Made> make(
       Product product, Messages messages, PublicationPolicy policy, Products products)
@@ -210,8 +210,7 @@ final class ProductMaker {
       }
     }
     var support = new SupportHeadlines(stacks, reporters);
-    // The agent's generic profiles report many different programs under one id, so their versions
-    // cannot be compared.
+    // Generic profiles report many programs under one id, so their versions cannot be compared.
     if (product.field("version").isPresent() && !Inventory.UNRECOGNIZED.contains(product.id())) {
       var recency = new VersionHeadlines(versions, stacks, reporters);
       headlines.addAll(recency.headlines());
@@ -235,8 +234,8 @@ final class ProductMaker {
     if (!areEnoughActive()) {
       return new Made(figures, Optional.empty(), Optional.empty());
     }
-    // If a product reports again today after a long pause, its last finished day is old. Today is
-    // used instead, so that the product counts as reporting.
+    // A product that reports again today after a long pause is dated today, so that it counts as
+    // reporting.
     var day = active.week().contains(figures.day()) ? figures.day() : active.week().to();
     if (!threshold.hidesNothing()) {
       return new Made(

@@ -12,14 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chart and the table of numbers behind it. The components are keys of figures.json.
+ * A chart and the table of numbers behind it, as figures.json has them.
  *
  * @param id identifies the chart within its product
  * @param words the description that the page shows
- * @param columns the names of the table's columns
  * @param rows the table's rows, each with its name in the first cell
- * @param installations for each row, the installations that have a node in it. An entry is null if
- *     it is too small to be shown, and the list is empty if no entry may be shown
+ * @param installations for each row, the installations that have a node in it, or null if they are
+ * too few; empty if none may be shown
  * @param labels the rows' names as the page shows them; empty if they equal the first cells
  */
 public record Chart(
@@ -33,8 +32,8 @@ public record Chart(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> labels) {
 
   /**
-   * The id of the chart that compares the use of all features. It cannot clash with a field's
-   * chart, because no field name contains a colon.
+   * The id of the chart of all features' use. No field's chart has it, because no field name
+   * contains a colon.
    */
   public static final String FEATURES = "uses:all";
 
@@ -52,8 +51,8 @@ public record Chart(
   }
 
   /**
-   * Returns a bar chart of shares, whose third column is a percentage. If any percentage is a
-   * range, that column has the lower ends, and a last column is added for the upper ends.
+   * Returns a chart of the kind {@code SHARES}, whose third column is a percentage or the lower end
+   * of its range.
    */
   public static Chart ofShares(
       String id, String title, String words, List<String> columns, List<Share> shares) {
@@ -61,8 +60,7 @@ public record Chart(
   }
 
   /**
-   * Returns a bar chart of the given kind. Percentages that are ranges get an extra column, as in
-   * {@link #ofShares}.
+   * Returns a bar chart. If any percentage is a range, a last column is added for the upper ends.
    */
   public static Chart of(
       String id, String title, String words, Kind kind, List<String> columns, List<Share> shares) {
@@ -78,7 +76,7 @@ public record Chart(
             .toList());
   }
 
-  /** A row of a bar chart, with the upper end of its percentage if that percentage is a range. */
+  /** A bar's row, with the upper end of its percentage if that is a range. */
   public record Share(Row row, @Nullable Figure percentAtMost) {}
 
   /** Returns whether the percentage of a bar is only the lower end of a range. */
@@ -91,7 +89,8 @@ public record Chart(
   }
 
   /**
-   * Returns a copy of a bar chart without the bar "other" if that bar is too small for a number.
+   * Returns a copy in which a {@code BARS} chart has no bar whose count is hidden. Other kinds keep
+   * all rows.
    */
   public Chart withoutHiddenBar() {
     var shown =
@@ -121,9 +120,8 @@ public record Chart(
   }
 
   /**
-   * Returns a copy of a bar chart whose percentages are rounded to add up to 100. Returns the chart
-   * unchanged if it is of another kind, if a node can be in several bars, or if a bar is hidden or
-   * has a range.
+   * Returns a bar chart with its percentages rounded to add up to 100. It stays unchanged unless
+   * each node is in one bar, and no bar is hidden or a range.
    */
   public Chart addingUp(Threshold threshold) {
     if (kind != Kind.BARS
@@ -154,19 +152,12 @@ public record Chart(
     return id.equals(FEATURES) || id.startsWith(OF_USES);
   }
 
-  /**
-   * Returns the column names for the page, with "installations" added if the chart has those
-   * numbers.
-   */
   public List<String> header() {
     return installations.isEmpty()
         ? columns
         : Stream.concat(columns.stream(), Stream.of("installations")).toList();
   }
 
-  /**
-   * Returns the rows for the page, with their display labels and their numbers of installations.
-   */
   public List<Row> table() {
     var table = new ArrayList<Row>();
     for (var at = 0; at < rows.size(); at++) {
@@ -178,20 +169,23 @@ public record Chart(
 
   /** The ways in which the page can draw a chart. */
   public enum Kind {
-    /** A line chart with days on the x-axis, and one line for each column. */
+    /**
+     * A line chart with the first column's dates on the x-axis, and one line for each other column.
+     */
     LINE,
     /**
      * A line chart with the first column's numbers on the x-axis, and one line for each other
      * column.
      */
     CURVE,
-    /** A stacked chart with days on the x-axis, and one band for each column. */
+    /**
+     * A stacked chart with the first column's days on the x-axis, and one band for each other
+     * column.
+     */
     STACK,
-    /** A bar chart with one bar for each row. */
     BARS,
     /** A bar chart in which a node or installation may count in several bars. */
     SHARES,
-    /** A table without any graphic. */
     TABLE
   }
 }

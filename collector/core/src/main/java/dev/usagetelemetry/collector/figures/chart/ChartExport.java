@@ -4,10 +4,7 @@ import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.time.LocalDate;
 import java.util.List;
 
-/**
- * Converts any headline or chart into Prometheus metrics and into rows for the command {@code
- * query}.
- */
+/** Converts any headline or chart into Prometheus metrics and {@code query} tables. */
 public final class ChartExport {
 
   private static final int HISTORY_DAYS = 60;
@@ -107,8 +104,8 @@ public final class ChartExport {
   }
 
   /**
-   * Exports a chart's last 60 days as samples with a label {@code day}. A new Prometheus has no
-   * history, so a dashboard reads the past from these labels.
+   * Exports a chart's points from 59 days before {@code last} onward, with the date in the label
+   * {@code day}. A new Prometheus has no history, so a dashboard reads the past from these labels.
    */
   public static void addHistory(String product, Chart chart, LocalDate last, Export to) {
     for (var point : Point.of(chart)) {

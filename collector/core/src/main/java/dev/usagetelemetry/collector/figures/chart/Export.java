@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the figures that programs read: the samples of the metrics, and the rows of the tables
- * of {@code query}.
- */
+/** Collects the samples of the Prometheus metrics, and the rows for the command {@code query}. */
 public final class Export {
 
   /** One value of a Prometheus metric, with its labels. */
@@ -19,7 +16,7 @@ public final class Export {
   private final Map<Metric, List<Sample>> samples = new HashMap<>();
   private final Map<String, List<Row>> rows = new HashMap<>();
 
-  /** Adds a sample to a metric. A hidden value, which is null, adds nothing. */
+  /** Adds a sample to a metric, unless the value is null (hidden). */
   public void add(Metric metric, @Nullable Figure value, Labels labels) {
     if (value != null) {
       samples.computeIfAbsent(metric, none -> new ArrayList<>()).add(new Sample(labels, value));

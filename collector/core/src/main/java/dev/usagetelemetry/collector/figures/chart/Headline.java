@@ -7,9 +7,8 @@ import dev.usagetelemetry.collector.suppression.Proportion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single key number at the top of a product's page, such as the active installations.
+ * A key number at the top of a product's page, such as the active installations.
  *
- * @param id identifies the headline within its product
  * @param number the value, or the lower end of a range; null if it is hidden
  * @param atMost the upper end of a range
  * @param fewerThan if the number is hidden, the count of installations that the group stays below
@@ -28,10 +27,7 @@ public record Headline(
     this(id, number, null, null, unit, words);
   }
 
-  /**
-   * Returns a headline for a share, which reads as a percentage, a range of percentages, or "fewer
-   * than 20".
-   */
+  /** Returns a headline for a share, which reads like "12%", "12 to 38%" or "fewer than 20". */
   public static Headline of(
       String id, Proportion share, ActiveInstallations.CountingUnit among, String predicate) {
     var unit = share.percent() == null ? "installations " : "of the nodes ";
@@ -46,8 +42,7 @@ public record Headline(
   }
 
   /**
-   * Returns the text that follows the number, such as "%" or " to 38%". If the number is hidden,
-   * returns the text that replaces it.
+   * Returns the text that follows the number, such as " to 38%", or that replaces a hidden number.
    */
   public String suffix() {
     if (number == null) {

@@ -22,8 +22,8 @@ public record Point(LocalDate since, String series, Figure figure) {
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d(-\\d\\d)?");
 
   /**
-   * Returns all points of a chart over time, in the chart's order and without hidden numbers. Any
-   * other chart has no points.
+   * Returns the published points of a chart over time, in the chart's order. Any other chart has no
+   * points.
    */
   public static List<Point> of(Chart chart) {
     var points = new ArrayList<Point>();

@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable row of a table: its name, followed by figures and texts. It accepts counts only as
- * {@link Figure}s, which have passed the threshold for small groups.
+ * An immutable table row: a name, followed by figures and texts. It accepts counts only as {@link
+ * Figure}s, so that no small group is shown.
  */
 public final class Row {
 
@@ -33,7 +33,7 @@ public final class Row {
     return new Row(List.of()).append(Math.toIntExact(duration.toDays()));
   }
 
-  /** Returns this row with a figure appended. Null stands for a hidden or unknown number. */
+  /** Returns this row with a figure appended, which is null if hidden or unknown. */
   public Row with(@Nullable Figure figure) {
     return append(figure);
   }
@@ -69,8 +69,7 @@ public final class Row {
   }
 
   /**
-   * Returns the figure in a column, where column 0 is the row's name. Returns null if the figure is
-   * hidden or the cell is a text.
+   * Returns the figure in a column (0 is the row's name), or null for a hidden figure or a text.
    */
   public @Nullable Figure figure(int column) {
     return cells.get(column) instanceof Figure figure ? figure : null;
@@ -80,10 +79,7 @@ public final class Row {
     return cells.stream().anyMatch(Figure.class::isInstance);
   }
 
-  /**
-   * Returns the name and all other cells as plain values for an output. Each is a number, a text or
-   * null.
-   */
+  /** Returns all cells, including the name, each as a number, a text or null. */
   @JsonValue
   public List<@Nullable Object> values() {
     var values = new ArrayList<@Nullable Object>();

@@ -5,15 +5,14 @@ import dev.usagetelemetry.collector.suppression.Survey;
 import java.util.Optional;
 
 /**
- * A sentence on the page's first screen about a share of the active installations, such as those
- * with a known vulnerability.
+ * A sentence at the top of the page about a share of the active installations, such as those with a
+ * known vulnerability.
  *
- * @param survey the counts of yes, no and unknown for the risk
  * @param among the unit that is counted: "installations" or "nodes"
  * @param predicate the phrase that describes them. It has no verb, so it fits both singular and
- *     plural
- * @param uncounted the short-lived installations outside the total that ran a risky version which
- *     no active installation runs
+ * plural
+ * @param uncounted the short-lived installations that are not counted as active, and ran risky
+ * versions which no active installation runs
  */
 public record Statement(
     Kind kind, Survey survey, String among, String predicate, Optional<Uncounted> uncounted) {

@@ -2,10 +2,7 @@ package dev.usagetelemetry.collector.figures.chart;
 
 import java.util.List;
 
-/**
- * The definition of a table that the command {@code query} can read, as {@code query --tables}
- * prints it.
- */
+/** The definition of a table that the command {@code query} can read. */
 public record Table(String name, String about, List<Column> columns) {
 
   /**
@@ -21,7 +18,10 @@ public record Table(String name, String about, List<Column> columns) {
   public static final Column PERCENT_AT_MOST =
       new Column("percent_at_most", "DOUBLE", "if percent is the lower end of a range");
 
-  /** Returns whether the table serves only the built-in queries, and is not offered to users. */
+  /**
+   * Returns whether the table serves only the built-in queries, so that {@code query --tables}
+   * omits it.
+   */
   public boolean isInternal() {
     return name.startsWith("_");
   }

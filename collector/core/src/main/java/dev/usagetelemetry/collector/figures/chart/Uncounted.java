@@ -13,7 +13,10 @@ import java.util.Optional;
  */
 public record Uncounted(String number, String noun) {
 
-  /** Describes a group of such installations, or returns nothing if the group is empty. */
+  /**
+   * Describes a group of short-lived installations that no total includes, or returns nothing if
+   * the group is empty.
+   */
   public static Optional<Uncounted> of(Headcount group, Threshold threshold) {
     var count = threshold.rounded(group);
     var number =

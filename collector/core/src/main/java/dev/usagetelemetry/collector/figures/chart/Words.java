@@ -46,8 +46,7 @@ public final class Words {
   }
 
   /**
-   * Returns the sentence that explains why some numbers of a chart are approximate, or an empty
-   * string if all are exact.
+   * Returns a sentence on why some numbers are approximate, or an empty string if all are exact.
    */
   public static String precision(Breakdown nodes, Threshold threshold) {
     return nodes.isExact()
@@ -56,10 +55,7 @@ public final class Words {
             .formatted(threshold.fewerThan());
   }
 
-  /**
-   * Returns the phrase that says which installations a chart counts, such as "of the installations
-   * that reported from ... to ...".
-   */
+  /** Returns a phrase such as "of the installations that reported from ... to ...". */
   public static String active(ActiveInstallations active) {
     return "of the installations that reported " + active.week().words();
   }

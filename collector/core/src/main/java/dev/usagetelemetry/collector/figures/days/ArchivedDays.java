@@ -34,7 +34,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
   private final String schema;
   private final List<LocalDate> gaps;
 
-  /** Creates the reader. The map must contain at least one file. */
+  /** Creates the reader. {@code files} must not be empty. */
   public ArchivedDays(
       Connection connection,
       DataFolder data,
@@ -81,8 +81,8 @@ public final class ArchivedDays implements Days, AutoCloseable {
       Class<T> type, DaySpan span, String sql, Reader<T> reader) throws SQLException {
     var query = digest(type, sql);
     var byDay = new TreeMap<LocalDate, List<T>>();
-    // The days are read 90 at a time, so that filling the cache for a long history needs no more
-    // memory than a usual run.
+    // At most 90 days are read at a time, so that a long history needs no more memory than a usual
+    // run.
     for (var part : span.byIds()) {
       var missing = new TreeSet<LocalDate>();
       for (var day : in(part).keySet()) {

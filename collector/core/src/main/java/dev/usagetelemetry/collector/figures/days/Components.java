@@ -22,32 +22,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The components and libraries of a node, as they come from two columns of a query. Each column is
- * a list that is joined into one string.
+ * The components and libraries of a node, as two lists that a query has each joined into one
+ * string.
  *
- * @param keys the components' keys from the message, and the libraries' ids; null if there are none
+ * @param keys the components' keys and the libraries' ids; null or empty if there are none
  * @param versions their versions, in the same order
  */
 public record Components(@Nullable String keys, @Nullable String versions) {
 
-  /**
-   * The separator between list items. It is a control character, which no name or version contains.
-   */
+  /** Separates list items. No name or version contains this control character. */
   private static final String BETWEEN = "\u001f";
 
   /**
-   * Joins the keys or values of the map of components into a string. It stops at 30, because only a
-   * fake message has more.
+   * An SQL pattern that joins the keys or values of a message's components into a string. It takes
+   * the first 30, because only a fake message has more.
    */
   private static final String OF_MAP = "nullif(array_to_string(%s(components)[1:30], chr(31)), '')";
 
   private static final String WEB_SERVER = "configuration.webServer";
 
   /**
-   * Returns the SQL for this record's two columns.
+   * Returns two SQL columns, with the keys and the versions of a node's components and libraries.
    *
-   * @param lastGap the latest day that cannot be read. A node that has not reported after that day
-   *     gets the placeholder {@link RunningVersion#UNREADABLE}
+   * @param lastGap the latest unreadable day. A node that has not reported after it also gets the
+   * placeholder component {@link RunningVersion#UNREADABLE}
    */
   public static String columns(Product product, Relation nodes, Optional<LocalDate> lastGap)
       throws SQLException {
@@ -94,9 +92,9 @@ public record Components(@Nullable String keys, @Nullable String versions) {
   }
 
   /**
-   * Returns an SQL condition that is true if a policy has evidently withheld the section {@code
-   * components}. An agent also omits that section if it is empty, so there must be a further sign:
-   * the message lacks a section that every agent sends, or it names an embedded web server.
+   * Returns an SQL condition that is true if an organization's policy has evidently withheld a
+   * message's components. An agent also omits an empty list, so the message must also lack a
+   * section that every agent sends, or name an embedded web server.
    */
   private static String areWithheld(Product product, Set<String> columns) {
     var signs = new ArrayList<>(List.of("false"));
@@ -121,9 +119,8 @@ public record Components(@Nullable String keys, @Nullable String versions) {
   }
 
   /**
-   * Returns the components and libraries inside a product, sorted by id. A library that the node is
-   * known to lack is left out. The libraries of a component get an empty version, because no
-   * message reports them.
+   * Returns the components and libraries inside a product, sorted by id, except those known to be
+   * absent. A component's own libraries get an empty version, because no message reports them.
    */
   public List<RunningVersion> all(String product, Products products) {
 
@@ -146,10 +143,7 @@ public record Components(@Nullable String keys, @Nullable String versions) {
         .toList();
   }
 
-  /**
-   * Returns everything that a node runs: the product itself, followed by its components and
-   * libraries.
-   */
+  /** Returns the product itself, followed by its components and libraries. */
   public List<RunningVersion> inside(String product, @Nullable String version, Products products) {
     var own = new RunningVersion(product, requireNonNullElse(version, ""));
     return Stream.concat(Stream.of(own), all(product, products).stream()).toList();

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the nodes that reported on each day: in total, by version, and by Java version. One query
- * counts all three, because finding each message's installation is most of its cost. The counts are
- * exact, and must pass the threshold for small groups before they are shown.
+ * counts all three, because finding each message's installation is most of its cost. Small groups
+ * are not yet hidden.
  */
 public final class DailyNodes {
 
@@ -54,7 +54,7 @@ public final class DailyNodes {
             List.of(SQL.formatted(Headcount.MERGED, java, Headcount.PARTIAL)));
   }
 
-  /** Returns the number of all nodes on each day. A day without messages is not in the map. */
+  /** Returns the nodes of each day that has messages. */
   public Map<LocalDate, Headcount> all() {
     return groups(row -> !row.isVersion && !row.isJava).stream()
         .collect(toMap(Group::day, Group::nodes));

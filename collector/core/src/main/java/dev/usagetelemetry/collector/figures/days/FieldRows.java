@@ -35,10 +35,10 @@ public final class FieldRows {
   private FieldRows() {}
 
   /**
-   * Returns one row for each message and field, as one relation for each batch of fields.
+   * Returns one row for each message and field, in batches of fields.
    *
    * @param kept the SQL columns that each row keeps from its message
-   * @param fields fields that all have the same type
+   * @param fields fields of the same type
    */
   public static List<Relation> of(Relation messages, String kept, List<SchemaField> fields) {
     var columns = fields.stream().map(field -> DuckDb.quoteIdentifier(field.column())).toList();
@@ -49,12 +49,12 @@ public final class FieldRows {
   }
 
   /**
-   * Returns one row for each field and each group of messages, as one relation for each batch of
-   * fields. Grouping the messages first is much faster than grouping the rows of {@link #of}.
+   * Returns one row for each field and group of messages, in batches of fields. That is much faster
+   * than grouping the rows of {@link #of}.
    *
    * @param keys the SQL columns by which the messages are grouped
    * @param aggregates maps a field's column to its SQL aggregates, each written as {@code name:
-   *     expression}
+   * expression}
    */
   public static List<Relation> grouped(
       Relation messages, String keys, UnaryOperator<String> aggregates, List<SchemaField> fields) {

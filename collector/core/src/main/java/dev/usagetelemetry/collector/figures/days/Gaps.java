@@ -13,11 +13,7 @@ import java.util.List;
 /** The days, up to today, whose messages are stored but cannot be read. */
 public record Gaps(List<LocalDate> days) {
 
-  /**
-   * Finds the unreadable days of a product.
-   *
-   * @param readable all files of the product that can be read
-   */
+  /** Finds the stored days of a product that are not among its {@code readable} files. */
   public static Gaps of(DataFolder data, Product product, List<Path> readable, LocalDate today) {
     try {
       return new Gaps(

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that decide what the figures may show.
  *
- * @param threshold hides small groups
  * @param versions the list of released versions; null if none was given
- * @param crossed the fields to show by version, size, environment and Java version
- * @param withTests whether short-lived nodes count as installations, and in the sums of uses
+ * @param crossed the fields to show by version, cluster size, environment and Java version
+ * @param withTests whether short-lived nodes, which may be tests, are always counted like other
+ * nodes
  * @param withServices whether service labels are shown
  */
 public record PublicationPolicy(
@@ -42,9 +42,7 @@ public record PublicationPolicy(
   }
 
   /**
-   * Creates a policy, and reads its lists of released versions.
-   *
-   * @param files the files of {@code --versions}, which may be empty
+   * Creates a policy with the released versions that {@code files} list, if there are any files.
    */
   public static PublicationPolicy of(
       Threshold threshold,
@@ -74,9 +72,9 @@ public record PublicationPolicy(
   }
 
   /**
-   * Returns the name under which a version is shown. Anybody can post any text as a version, so if
-   * versions are listed, an unlisted one is shown as its listed release line, or else as "other".
-   * Without a list, or with {@code --min-group 1}, every version is shown.
+   * Returns the name under which a version is shown, such as 4.4.0 for v4.4.0. Anybody can post any
+   * text as a version, so a public page that was given a list of versions shows an unlisted one as
+   * its listed release line, or else as "other".
    */
   public String shownVersion(String product, String version) {
     var plain = ReleasedVersions.plain(version);
@@ -94,7 +92,7 @@ public record PublicationPolicy(
   /**
    * Returns whether a component's name may be shown. Anybody can post any key, so a public page
    * names only components that a built-in profile, a schema, a list of versions or an advisory
-   * knows.
+   * knows. The key of a component's additional version is never shown.
    */
   public boolean isNamed(String componentKey, Products products) {
     var id = Products.idOfComponent(componentKey);
@@ -114,7 +112,7 @@ public record PublicationPolicy(
 
   /**
    * Returns whether a version may have its own line in charts over time. That is false only for an
-   * unlisted version of a product whose list has nothing but exact versions.
+   * unlisted version of a product that is listed without release lines, such as 8.5.x.
    */
   public boolean isFollowed(String product, String version) {
     return versions == null
@@ -122,10 +120,7 @@ public record PublicationPolicy(
         || versions.contain(product, version);
   }
 
-  /**
-   * Returns what the lists of versions say about a version or its release line, such as its dates.
-   * The result carries the given version as its name.
-   */
+  /** Returns the listed dates of a version or its release line, under the given version's name. */
   public Release release(String product, String version) {
     return catalog().release(product, version);
   }
@@ -134,7 +129,7 @@ public record PublicationPolicy(
     return new Catalog(versions, advisories);
   }
 
-  /** Returns the listed versions of a product, the newest first. */
+  /** Returns a product's versions in the files of {@code --versions}, the newest first. */
   public List<Release> listed(String product) {
     return versions == null ? List.of() : versions.of(product);
   }

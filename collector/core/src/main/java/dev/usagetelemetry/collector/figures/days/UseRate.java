@@ -14,17 +14,14 @@ public final class UseRate {
   private UseRate() {}
 
   /**
-   * Returns an SQL expression that scales a count to 24 hours. It is NULL if the message has no
-   * count or covers no time.
+   * Returns SQL that scales a count to 24 hours. It is NULL if the message has no count or covers
+   * no time.
    */
   public static String of(String count) {
     return "(%s::DOUBLE * 86400 / nullif(%s, 0))".formatted(count, SPAN);
   }
 
-  /**
-   * Returns an SQL expression for the uses per day as a whole number. It rounds up, so that only a
-   * node without any use gets 0.
-   */
+  /** Returns SQL for the uses per day, rounded up, so that only a node without any use gets 0. */
   public static String whole(String count) {
     return "(CASE WHEN %1$s >= 9e18 THEN 9e18 ELSE ceil(%1$s) END)::BIGINT".formatted(of(count));
   }

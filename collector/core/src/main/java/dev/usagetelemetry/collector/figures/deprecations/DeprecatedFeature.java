@@ -13,21 +13,19 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of who still uses a deprecated feature. The counts are rounded, and include
- * short-lived nodes.
+ * The figures of who still uses a deprecated feature. The counts include short-lived nodes, and are
+ * rounded on a public page.
  *
  * @param feature its name in the server's log, such as {@code configuration.zooKeeper}
- * @param title its name on the page
  * @param token the deprecated value of a field; empty if the whole field is deprecated
  * @param removal the version that removes the feature; empty if that is not decided
  * @param instead what to use instead; may be empty
- * @param among the unit that is counted: "installations", or "nodes" if messages do not reveal
- *     which nodes belong together
+ * @param among the unit that is counted: "installations" or "nodes"
  * @param weeks the last seven days, followed by up to seven earlier weeks
  * @param periods the last 7, 30 and 90 days, as far as they are stored
  * @param lastUse null if no stored message shows a use
- * @param uncounted the short-lived users outside the total, if they are the only users of the last
- *     seven days
+ * @param uncounted the last week's short-lived users that are not counted as active; null if an
+ * active installation uses the feature, or if there are none
  */
 public record DeprecatedFeature(
     String feature,
@@ -47,17 +45,14 @@ public record DeprecatedFeature(
   }
 
   /**
-   * The users of the feature from one day until another, both included.
+   * The users of a deprecated feature from one day until another, both included.
    *
-   * @param reporting the installations whose messages have the field. If they are too few, this is
-   *     null, and so are the next three components
-   * @param users null if they are too few, or if no use was seen but some installations could not
-   *     report it; {@code percent} is then null too
+   * @param reporting the installations or nodes whose messages have the feature's field. If they
+   * are too few, this is null, as are the numbers of users and {@code survey}
+   * @param users null if they are too few, or if none was seen but data is missing
    * @param fewerThan the number that {@code users} stays below, if they are too few
    * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
-   * @param notReporting the installations whose messages lack the field; null if they or the others
-   *     are too few
-   * @param survey the source of these numbers, for the page; null if {@code reporting} is null
+   * @param notReporting those whose messages lack the field; null if it is hidden
    */
   public record Week(
       LocalDate since,
@@ -93,8 +88,8 @@ public record DeprecatedFeature(
     /** The number includes everybody who was seen to use the feature. */
     EXACT,
     /**
-     * The number is the most users at one time, because no id reveals whether the users of two days
-     * are the same.
+     * The number of users is a lower bound, because no id reveals whether the users of two days are
+     * the same.
      */
     LOWER;
 
@@ -105,11 +100,11 @@ public record DeprecatedFeature(
   }
 
   /**
-   * The users of a feature in the last 7, 30 or 90 days.
+   * The users of a deprecated feature in the last 7, 30 or 90 days.
    *
-   * @param shortLived the users that were up for less than a day; null if they are too few
-   * @param timeCounted the percentage of these days during which the nodes counted uses; null for a
-   *     setting, which every message reports
+   * @param shortLived the users that were up for less than a day; null if hidden or unknown
+   * @param timeCounted the percentage of these days during which the nodes counted uses; null if
+   * hidden, and for a setting, whose uses are not counted
    */
   public record Window(
       Reach days,
@@ -119,8 +114,8 @@ public record DeprecatedFeature(
       @Nullable Figure timeCounted) {}
 
   /**
-   * When a feature was last used. That is a single day, or a whole week if too few installations
-   * used it on that day.
+   * The day on which a feature was last used, or that day's week if too few installations used it
+   * then.
    */
   public record LastUse(LocalDate since, LocalDate until) {}
 }

@@ -25,8 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Computes the figures for the page's section "Can we remove it?". A vendor may remove a feature
- * that shows no users, so these figures count every node, and use only what was observed, without
- * estimates.
+ * that shows no users, so these figures include short-lived nodes.
  */
 public final class DeprecatedFeatures {
 
@@ -55,10 +54,7 @@ public final class DeprecatedFeatures {
     this.history = new UseHistory(reporters, features.stream().map(Feature::isUsed).toList());
   }
 
-  /**
-   * Returns the figures of a product's deprecated features, the most used first. If the product has
-   * none, no message is read.
-   */
+  /** Returns the figures of a product's deprecated features, the most used first. */
   public static List<DeprecatedFeature> of(Reporters reporters, Headings headings)
       throws SQLException {
     if (reporters.product().deprecations().isEmpty()) {
@@ -78,8 +74,8 @@ public final class DeprecatedFeatures {
   }
 
   /**
-   * Returns the last seven days and up to seven earlier weeks. Only complete earlier weeks are
-   * included, because a partial week would show fewer users of a rare feature.
+   * Returns the last seven days and up to seven earlier complete weeks. A partial week would show
+   * fewer users of a rare feature.
    */
   private static List<DaySpan> weeks(Messages days) {
     var weeks = new ArrayList<>(List.of(days.lastDays(Messages.ACTIVE_DAYS)));
@@ -127,8 +123,8 @@ public final class DeprecatedFeatures {
     var survey = shares.of(at, span);
     var others = threshold.rounded(shares.silent(at, span));
     if (survey == null) {
-      // If only a few installations report the field, the number that do not is hidden too, because
-      // a reader could subtract it from the total.
+      // If only a few installations report the field, the number of the others is hidden too,
+      // because subtraction would reveal the few.
       return new Week(
           span.from(),
           span.to(),

@@ -8,10 +8,7 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
-/**
- * Converts the figures of deprecated features into Prometheus metrics and into rows for the command
- * {@code query}.
- */
+/** Converts the figures of deprecated features into Prometheus metrics and {@code query} tables. */
 public final class DeprecationExport {
 
   private static final Metric DEPRECATED_USERS =

@@ -21,23 +21,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the use of deprecated features on every stored day, to find the last use and the share of
- * time that was counted.
+ * Reads each stored day's use of deprecated features, to find their last use and how much of the
+ * time the nodes counted uses.
  */
 final class UseHistory {
 
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
   /**
-   * An SQL expression for the seconds that a message's counts cover. A daily report may come
-   * slightly early, so a span within a minute of 24 hours counts as a whole day.
+   * An SQL expression for the seconds that a message's counts cover, at most a day. A daily report
+   * may come slightly early, so up to a minute less than 24 hours counts as a whole day.
    */
   private static final String SECONDS =
       "CASE WHEN \"countedFor\" >= 86340 THEN 86400 ELSE \"countedFor\" END";
 
   /**
-   * One day's totals. Each list has one entry for each deprecated feature: the nodes that use it,
-   * the nodes that report it, and the seconds that they have counted.
+   * One day's totals for each deprecated feature: the nodes that use it, those that report it, and
+   * the seconds that they have counted.
    */
   private record DeprecatedOnDay(
       LocalDate day, List<Long> users, List<Long> reporting, List<Long> seconds)
@@ -73,8 +73,8 @@ final class UseHistory {
   }
 
   /**
-   * Returns a query that groups by day, and has one list column for each aggregate, with an entry
-   * for each feature.
+   * Returns a query with a row for each day, and for each aggregate a list with an entry for each
+   * feature.
    *
    * @param aggregates SQL patterns in which {@code %s} stands for a feature's condition
    */
@@ -113,8 +113,9 @@ final class UseHistory {
   }
 
   /**
-   * Returns the percentage of a span during which the nodes counted uses of a feature. The uses
-   * after a process's last message are never sent, and a day with too few messages counts as 0%.
+   * Returns the percentage of a span during which the nodes counted uses of a feature, or null if
+   * too few report it. Uses after a process's last message are never sent, and a day with too few
+   * messages counts as 0%.
    */
   @Nullable Figure timeCounted(int feature, DaySpan span) {
     var counted = 0.0;

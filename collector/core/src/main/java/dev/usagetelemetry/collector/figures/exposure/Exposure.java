@@ -9,18 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of the active installations in which any node runs a version or a component with a
- * known vulnerability. The counts are rounded, and include short-lived installations.
+ * The figures of how many active installations, including short-lived ones, run a version or a
+ * component with a known vulnerability. A public page rounds the counts.
  *
- * @param among the unit that is counted: "installations", or "nodes" if messages do not reveal
- *     which nodes belong together
+ * @param among the unit that is counted: "installations" or "nodes"
  * @param groups all affected installations, then these by their most severe advisory, then the
- *     unaffected and the unknown ones
+ * unaffected and the unknown ones
  * @param advisories the most severe advisories that affect enough installations to be shown
- * @param checked the names of the products, components and libraries that were checked against
- *     advisories
- * @param unchecked the names of those that could not be checked on some nodes. Both lists leave out
- *     a name that too few installations have
+ * @param checked the names of the software that was checked against advisories
+ * @param unchecked the names of the software that could not be checked on some nodes. Both lists
+ * leave out a name that too few installations have
  */
 public record Exposure(
     String among,
@@ -29,22 +27,19 @@ public record Exposure(
     @JsonIgnore List<String> checked,
     @JsonIgnore List<String> unchecked) {
 
-  /** The id of the headline with the share of vulnerable installations. */
   public static final String HEADLINE = "versions.affected";
 
-  /** The largest number of advisories that are listed for a product. */
   public static final int MAX_LISTED = 200;
 
   /**
-   * The installations that are affected, unaffected or not checked. The count and the percentage
-   * are null if the group is too small, and also instead of "0 affected" if anything could not be
-   * checked.
+   * The installations that are affected by advisories, unaffected or not checked. The count and the
+   * percentage are null if the group is too small, or if "0 affected" is not certain.
    *
    * @param severity the severity of their worst advisory; null for all installations in this state
    * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
    * @param fewerThan the number that a hidden count stays below
-   * @param shortLived the short-lived installations among them; null if they or the whole group are
-   *     too few
+   * @param shortLived the short-lived installations among them; null if they are too few or {@code
+   * count} is null
    */
   public record Group(
       AffectedStatus state,

@@ -9,8 +9,8 @@ import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
 /**
- * Converts the figures about known vulnerabilities into Prometheus metrics and into rows for the
- * command {@code query}.
+ * Converts the figures about known vulnerabilities into Prometheus metrics and {@code query}
+ * tables.
  */
 public final class ExposureExport {
 

@@ -46,10 +46,10 @@ import org.jspecify.annotations.Nullable;
 public final class ExposureMaker {
 
   /**
-   * The product, a component or a library, with the advisories that match its versions.
+   * A product, component or library, with the advisories that match its versions.
    *
-   * @param stacks for each of its versions, the indexes of the stacks (combinations of versions)
-   *     that contain it
+   * @param stacks for each of its versions, the indexes of the combinations of versions that
+   * contain it
    */
   private record Part(String name, AdvisoryMatches findings, Map<String, List<Integer>> stacks) {
 
@@ -60,8 +60,8 @@ public final class ExposureMaker {
     }
 
     /**
-     * Returns the indexes of the stacks (combinations of versions) in which this software could be
-     * checked against advisories, or of those in which it could not.
+     * Returns the indexes of the combinations of versions in which this software could be checked
+     * against advisories or, if {@code isChecked} is false, could not.
      */
     BitSet stacks(boolean isChecked) {
       return stacks(
@@ -85,8 +85,7 @@ public final class ExposureMaker {
   private final Completeness completeness;
 
   /**
-   * The indexes of the affected stacks (combinations of versions), by the severity of their worst
-   * advisory.
+   * The indexes of the affected combinations of versions, by the severity of their worst advisory.
    */
   private final NavigableMap<Severity, BitSet> bySeverity = new TreeMap<>();
 
@@ -106,8 +105,8 @@ public final class ExposureMaker {
   }
 
   /**
-   * Checks each combination of versions against the advisories. Returns nothing if the collector
-   * was given no advisories.
+   * Checks the combinations of versions against the advisories, or returns nothing if no advisories
+   * were given.
    */
   public static Optional<ExposureMaker> of(Stacks stacks, Reporters reporters, Products products) {
     var advisories = reporters.policy().advisories();
@@ -161,8 +160,8 @@ public final class ExposureMaker {
   public Exposure exposure() {
     var stacksByState = stacks.byAnswer(this::isAffected);
     var stacksBySeverity = List.copyOf(bySeverity.values());
-    // A part that could not be checked may have a worse advisory than the known ones, so no
-    // severity may then be shown as zero.
+    // Software that could not be checked may have an advisory of any severity, so no severity may
+    // then be shown as zero.
     var hasUncheckedPart = parts.values().stream().anyMatch(part -> !part.stacks(false).isEmpty());
     var severities =
         states.divideYes(
@@ -185,9 +184,9 @@ public final class ExposureMaker {
   }
 
   /**
-   * Returns the names of the product and its components that were checked against advisories, or of
-   * those that were not. A public page omits names that too few installations have, and unknown
-   * names, since anybody can post any.
+   * Returns the names of the software that was checked against advisories or, if {@code isChecked}
+   * is false, was not. A public page omits rare names, and unknown ones, since anybody can post any
+   * name.
    */
   private List<String> names(boolean isChecked) {
     return parts.entrySet().stream()
@@ -205,8 +204,8 @@ public final class ExposureMaker {
   }
 
   /**
-   * Groups the matches by advisory, the most severe first. One vulnerability can affect several
-   * parts, for example if it is in a protocol.
+   * Groups the matches by advisory, the most severe first. One advisory can affect several
+   * components, for example if the flaw is in a protocol.
    */
   private Collection<List<Hit>> hitsById() {
     return parts.values().stream()
@@ -217,17 +216,19 @@ public final class ExposureMaker {
   }
 
   /**
-   * Counts the short-lived installations outside the total that ran a vulnerable combination of
-   * versions which no active installation runs. The result describes the day that had the most, and
-   * is empty if there were none.
+   * Counts the short-lived installations that ran a vulnerable combination of versions which {@code
+   * active} lacks, on the day that had most of them. Returns nothing if there were none.
    */
   public Optional<Uncounted> onlyOutside(Stacks active) {
     return stacks.onlyOutside(active, stack -> isAffected(stack) == Ternary.YES);
   }
 
   /**
-   * Returns the headline with the share of vulnerable installations. There is none if that share is
-   * unknown, or if it is zero and {@code uncounted} is empty.
+   * Returns the headline with the share of vulnerable installations, or nothing if that share is
+   * unknown.
+   *
+   * @param uncounted the vulnerable short-lived installations that the share leaves out. Without
+   * them, a share of zero gets no headline either
    */
   public Optional<Headline> headline(Optional<Uncounted> uncounted) {
     var words =
@@ -282,8 +283,8 @@ public final class ExposureMaker {
 
   /**
    * Returns the row of one advisory, or nothing if it affects too few installations. Even a row
-   * with a hidden count would reveal that somebody runs one of its versions. For the same reason,
-   * the row names only the components in which the advisory affects enough installations.
+   * without a count would reveal that somebody runs an affected version, so the row also omits
+   * components with too few affected installations.
    */
   private Optional<OfAdvisory> row(List<Hit> hits, List<Proportion> severities) {
     var some = new BitSet();
@@ -295,8 +296,8 @@ public final class ExposureMaker {
         shown.add(hit);
       }
     }
-    // If this advisory affects exactly the installations that have the worst severity found, it
-    // reuses their numbers, so that rounding cannot make the two differ.
+    // An advisory that affects exactly the installations of the worst severity reuses their
+    // numbers, so that rounding cannot make the two differ.
     var worstGroup = bySeverity.values().stream().filter(each -> !each.isEmpty()).findFirst();
     var share =
         worstGroup.filter(some::equals).isPresent()

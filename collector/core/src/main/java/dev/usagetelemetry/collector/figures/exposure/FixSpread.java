@@ -38,8 +38,8 @@ public final class FixSpread {
   private static final int MAX_LINES = 5;
 
   /**
-   * The largest number of advisories that are tried as candidates for a line, because each takes a
-   * pass over all days.
+   * The largest number of advisories that are tried for the chart, because each takes a pass over
+   * all days.
    */
   private static final int MAX_CANDIDATES = 50;
 
@@ -56,7 +56,8 @@ public final class FixSpread {
   }
 
   /**
-   * Returns the chart, or nothing if no advisory with a fix has affected enough nodes.
+   * Returns the chart of how fast fixes spread, or nothing if none of the latest advisories with a
+   * fix has affected enough nodes.
    *
    * @param advisories the product's advisories, the most severe first
    */
@@ -109,8 +110,8 @@ public final class FixSpread {
       (affected.get(index.position(text(row))) ? with : without)
           .merge(versions.nameOf(row.value()), row.nodes(), Headcount::plus);
     }
-    // No node is known to be affected, but a node with an unknown version may be, so the day is a
-    // gap rather than 0%.
+    // If no node is known to be affected but some have an unknown version, the day is a gap rather
+    // than 0%.
     return with.isEmpty() && !arePlaced
         ? Optional.empty()
         : Optional.ofNullable(versions.on(day).percent(with, without));

@@ -47,9 +47,8 @@ import org.jspecify.annotations.Nullable;
 public final class Stacks {
 
   /**
-   * Counts the nodes and installations of each stack (combination of versions). It groups the
-   * installations by their mix, a hash of all their stacks, so that an installation with several
-   * stacks is not counted twice.
+   * Counts the nodes and installations of each combination of versions. It groups installations by
+   * {@code mix}, a hash of all their combinations, so that none is counted twice.
    */
   private static final String SQL =
       """
@@ -75,7 +74,8 @@ public final class Stacks {
   /**
    * Identifies the installations that run the same set of combinations of versions.
    *
-   * @param shortLivedOn the day of short-lived installations; null for all others
+   * @param shortLivedOn the only day on which they reported, if they are short-lived; otherwise
+   * null
    */
   private record Mix(String id, @Nullable LocalDate shortLivedOn) {}
 
@@ -91,12 +91,11 @@ public final class Stacks {
   private final Map<Mix, List<Member>> mixes = new LinkedHashMap<>();
 
   /**
-   * For each bar of the chart of versions, the indexes of its combinations of versions, and the
-   * numbers of nodes and installations that it shows.
+   * The published counts of each bar in the chart of versions, by the indexes of its combinations
+   * of versions.
    */
   private final Map<BitSet, Map<CountingUnit, Figure>> bars = new HashMap<>();
 
-  /** Reads the combinations of versions that the given nodes run. */
   public Stacks(Reporters reporters, Products products, Relation nodes) throws SQLException {
     this.product = reporters.product().id();
     this.threshold = reporters.threshold();
@@ -118,8 +117,8 @@ public final class Stacks {
   }
 
   /**
-   * Records the published counts of one bar in the chart of versions. A later count that consists
-   * of whole bars needs no rounding, because a reader can add them up anyway.
+   * Records the published counts of one bar in the chart of versions. A count that consists of
+   * whole bars needs no rounding, because a reader can add them up.
    */
   public void addBar(Predicate<Stack> isInBar, Figure nodes, @Nullable Figure installations) {
     bars.put(
@@ -145,7 +144,8 @@ public final class Stacks {
 
   /**
    * Counts the nodes or installations for which a question about their versions, such as "is it
-   * vulnerable?", is true, false or unknown. An installation gets the worst result of its nodes.
+   * vulnerable?", is true, false or unknown. Among an installation's nodes, true beats unknown,
+   * which beats false.
    */
   public Survey survey(CountingUnit among, Function<Stack, Ternary> question) {
     return partition(among, question).survey(completeness);
@@ -156,8 +156,8 @@ public final class Stacks {
   }
 
   /**
-   * Groups the indexes of the stacks (combinations of versions) by the result of {@code question},
-   * in the order yes, unknown, no.
+   * Groups the indexes of the combinations of versions by {@code question}, in the order yes,
+   * unknown, no.
    */
   NavigableMap<Ternary, BitSet> byAnswer(Function<Stack, Ternary> question) {
     var places = new TreeMap<Ternary, BitSet>();
@@ -169,10 +169,10 @@ public final class Stacks {
   }
 
   /**
-   * Counts the nodes or installations of several sets of stacks (combinations of versions). An
-   * installation counts only in the first set from which it runs a stack.
+   * Counts the nodes or installations in each group. An installation counts only in the first group
+   * in which it has a node.
    *
-   * @param groups disjoint sets of stack indexes, the worst first
+   * @param groups disjoint sets of indexes of combinations of versions, the worst first
    */
   public List<Group> worstFirst(CountingUnit among, List<BitSet> groups) {
     var counted = new ArrayList<Group>();
@@ -195,14 +195,17 @@ public final class Stacks {
     return counted;
   }
 
-  /** Counts the nodes or installations that run any of the given stacks. */
+  /**
+   * Counts the nodes or installations that run a combination of versions whose index is in {@code
+   * stacks}.
+   */
   public Group group(CountingUnit among, BitSet stacks) {
     return new Group(count(among, stacks, any -> true), barsIn(stacks, among));
   }
 
   /**
-   * Counts the short-lived nodes or installations that run any of {@code stacks}, and none of
-   * {@code worse}.
+   * Counts the short-lived nodes or installations that run a combination of versions whose index is
+   * in {@code stacks}, and none whose index is in {@code worse}.
    */
   Headcount shortLived(CountingUnit among, BitSet stacks, BitSet worse) {
     var both = (BitSet) worse.clone();
@@ -211,9 +214,9 @@ public final class Stacks {
   }
 
   /**
-   * Counts the short-lived installations that ran a risky combination of versions which no active
-   * installation runs, on the day that had most of them. Call it on the stacks of the nodes that
-   * are not counted as active.
+   * Counts the short-lived installations that ran a risky combination of versions which {@code
+   * active} lacks, on the day that had most of them. This instance must hold the nodes that are not
+   * counted as active.
    */
   public Optional<Uncounted> onlyOutside(Stacks active, Predicate<Stack> hasRisk) {
     var known = Set.copyOf(active.all);

@@ -44,8 +44,8 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Returns the headline about the support of the product's own version. There is none unless some
-   * version is known to be out of support, now or within 90 days.
+   * Returns the headline about the support of the product's own version, or nothing if no active
+   * node's version is known to be out of support now or within 90 days.
    */
   public Optional<Headline> own() {
     var threshold = policy.threshold();
@@ -85,8 +85,8 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Returns the sentences for the top of the page about support that has ended, ends within 90
-   * days, or is unknown. They cover the product with its components and libraries.
+   * Returns the page's sentences about support of the product, its components or libraries that has
+   * ended, ends within 90 days, or is unknown.
    *
    * @param uncounted the versions of the short-lived installations that are not counted as active
    */
@@ -105,8 +105,8 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Returns the headline about support that includes components. There is one only if some node has
-   * a component that is out of support while its product is not known to be.
+   * Returns the headline about support that includes components, but only if some node's component
+   * is out of support while its product is not known to be.
    */
   public Optional<Headline> withComponents() {
     if (stacks
@@ -123,8 +123,8 @@ public final class SupportHeadlines {
   }
 
   /**
-   * Counts the nodes whose product or components are out of support, for the table of all products.
-   * It is empty if the components change no node's status.
+   * Counts the nodes whose product or components are out of support, or returns nothing if the
+   * components change no node's status.
    */
   public Optional<Survey> nodes() {
     return stacks.all().stream().allMatch(stack -> whole(stack) == own(stack, day))

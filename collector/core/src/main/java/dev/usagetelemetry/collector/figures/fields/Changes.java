@@ -23,30 +23,30 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Writes sentences about the groups that have grown or shrunk most in a month. It compares the last
- * day with an earlier day, and leaves out changes that chance could explain.
+ * Writes sentences about the field values whose share of the nodes has changed most in a month. It
+ * leaves out changes that chance could explain.
  */
 public final class Changes {
 
   private static final int MAX_SENTENCES = 5;
 
   /**
-   * How many days ago the day for comparison may be. The first candidate that has messages is used.
-   * Whole weeks come first, because fleets differ by weekday.
+   * The ages in days of the days to compare with; the first that has messages is used. Whole weeks
+   * come first, because fleets differ by weekday.
    */
   private static final List<Integer> DAYS_AGO = List.of(28, 35, 30);
 
   /**
-   * The number of standard deviations that a change must exceed. It is high because hundreds of
-   * groups are tested, and some always differ by chance.
+   * The number of standard deviations that a change must reach to be reported. It is high because
+   * hundreds of groups are tested, and some always differ by chance.
    */
   private static final double MIN_DEVIATIONS = 4;
 
   private static final double MIN_CHANGE = 0.02;
 
   /**
-   * The number of nodes that are sampled in a large fleet. In such a sample, chance rarely moves a
-   * share by half of the smallest change that is reported.
+   * The approximate number of nodes that are sampled in a large fleet. In such a sample, chance
+   * rarely moves a share by half of the smallest change that is reported.
    */
   private static final int SAMPLE_SIZE = 50_000;
 
@@ -78,8 +78,8 @@ public final class Changes {
   private Changes() {}
 
   /**
-   * Returns sentences about the largest changes of the last month, the largest first, and at most
-   * one for each field.
+   * Returns up to five sentences about the largest changes of the last month, the largest first,
+   * and at most one for each field.
    */
   public static List<String> lately(
       Messages messages, List<Division> divisions, Threshold threshold) throws SQLException {
@@ -98,8 +98,8 @@ public final class Changes {
   }
 
   /**
-   * Returns the fields whose shares change in a sample of the installations. Most fields do not
-   * change in a month, so this saves counting them on all nodes.
+   * Returns the fields in which a share moves by at least one percentage point in a sample of the
+   * installations. That saves counting the many unchanged fields on all nodes.
    */
   private static List<Division> moving(
       Relation earlier, Relation later, List<Division> divisions, long every) throws SQLException {
@@ -160,10 +160,9 @@ public final class Changes {
   }
 
   /**
-   * Returns a sentence about one group if its change passes a z-test of two proportions. If both
-   * days draw n1 and n2 installations from a population with the pooled share p, their shares
-   * differ with the variance p(1 - p)(1/n1 + 1/n2). The nodes of a cluster change together, so n
-   * counts installations.
+   * Returns a sentence about one group's change, but only if it passes a z-test of two proportions.
+   * Two samples of n1 and n2 with the pooled share p differ with the variance p(1 - p)(1/n1 +
+   * 1/n2). The nodes of a cluster change together, so n counts installations.
    */
   private static Optional<Change> change(
       String name, int number, Day before, Day now, Threshold threshold) {
@@ -183,8 +182,8 @@ public final class Changes {
         || to.isEmpty()) {
       return Optional.empty();
     }
-    // The test counts installations, but the sentence counts nodes, which a few large clusters can
-    // move in the opposite direction.
+    // The significance test counts installations, but the sentence counts nodes, which a few large
+    // clusters can move in the opposite direction.
     if (requireNonNull(to.get().percent()).compareTo(requireNonNull(from.get().percent())) * growth
         <= 0) {
       return Optional.empty();

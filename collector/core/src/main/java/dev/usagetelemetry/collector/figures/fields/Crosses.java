@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes cross tables of one field by another, such as a setting by version. The cells are rounded
- * down to a multiple of the smallest publishable group, and smaller cells are empty. So nobody can
- * find a small group by subtracting them from another chart, or from each other.
+ * down to a multiple of about the smallest publishable group, so that subtracting them reveals no
+ * small group.
  */
 public final class Crosses {
 

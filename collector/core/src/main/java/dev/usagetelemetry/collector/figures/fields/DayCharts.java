@@ -29,10 +29,10 @@ public final class DayCharts {
   private final List<@Nullable Figure> installationsByVersion;
 
   /**
-   * Makes the charts.
+   * Makes the bar charts.
    *
-   * @param versions the same nodes by version. Another class draws that chart, but these charts
-   *     must not reveal a small group together with it
+   * @param versions the same nodes by version, with which these charts must not reveal a small
+   * group
    */
   public DayCharts(
       ActiveInstallations active,
@@ -59,14 +59,14 @@ public final class DayCharts {
     return charts;
   }
 
-  /** Returns the groups of all published bar charts, beginning with the versions. */
+  /** Returns the groups of nodes in each field's bar chart, beginning with the versions. */
   public List<Division> divisions() {
     return shown;
   }
 
   /**
-   * Returns the groups of the fields that stay the same unless somebody changes them. Uptimes, uses
-   * and peaks are left out, because they change by themselves.
+   * Returns the bar charts' groups for the fields that stay the same unless somebody changes them.
+   * That excludes uptimes, counts of uses and peaks. Components are left out too.
    */
   public List<Division> settings() {
     var moving =
@@ -84,8 +84,8 @@ public final class DayCharts {
   }
 
   /**
-   * Returns the number of installations that have a node in each bar of versions. The list is empty
-   * if installations are known only as a range.
+   * Returns the number of installations in each bar of the chart of versions, or null for a hidden
+   * number. The list is empty if installations are known only as a range.
    */
   public List<@Nullable Figure> installationsByVersion() {
     return installationsByVersion;
@@ -110,8 +110,8 @@ public final class DayCharts {
   }
 
   /**
-   * Returns the sentence that explains a chart of uses or peaks, or an empty string if the values
-   * need no explanation.
+   * Returns the sentence that explains a chart of uses or peaks, or an empty string for other
+   * charts.
    */
   private String reading(Division division) {
     var field =

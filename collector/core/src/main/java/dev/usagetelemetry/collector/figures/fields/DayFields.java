@@ -33,15 +33,13 @@ public final class DayFields {
   private static final Logger LOG = LoggerFactory.getLogger(DayFields.class);
 
   /**
-   * The largest number of fields that get a chart. Each chart is compared with every other, so the
-   * cost grows with the square of this number.
+   * The number of a schema's first fields that may get a chart, besides common fields and those in
+   * {@code --cross}. Each chart is compared with every other, so the cost grows with the square of
+   * this number.
    */
   private static final int MAX_FIELDS = 300;
 
-  /**
-   * The sections that all products share. They get charts even if a large schema lists them after
-   * the limit of fields.
-   */
+  /** The sections that all products share, to which the limit on charted fields does not apply. */
   private static final Set<String> COMMON =
       Set.of("version", "uptime", "environment", "gossip", "components");
 
@@ -73,17 +71,14 @@ public final class DayFields {
     this.shown = fields().stream().filter(field -> present.contains(field.column())).toList();
   }
 
-  /**
-   * Returns the stored fields that may get a chart, in the order of the schema: its first 300,
-   * those that all products share, and those in {@code --cross}.
-   */
+  /** Returns the stored fields that may get a chart, in the order of the schema. */
   public List<SchemaField> all() {
     return shown;
   }
 
   /**
-   * Divides the nodes by each field, and returns the divisions in which at least one real value can
-   * be shown.
+   * Divides the nodes by each field, and keeps the fields that have a bar besides "absent",
+   * "unknown" and "other".
    */
   List<Division> divisions() throws SQLException {
     var plans = new ArrayList<Divisions.Plan>();
@@ -122,9 +117,9 @@ public final class DayFields {
   }
 
   /**
-   * Returns the fields by which the nodes are divided. These include the first counters of tallies
-   * (counts by name), for programs that read the figures. Those come last, because if two charts
-   * reveal a small group together, the later one is rounded or left out.
+   * Returns the fields by which the nodes are divided into bars. Counters of single tokens (words
+   * from a fixed list) are meant for programs and come last, because if two charts together reveal
+   * a small group, the later one is rounded or left out.
    */
   private List<SchemaField> divided() {
     var first = product.fields().stream().limit(MAX_FIELDS).collect(Collectors.toSet());
@@ -150,8 +145,8 @@ public final class DayFields {
   }
 
   /**
-   * Returns whether a field is a version. A version is treated as a name rather than a quantity,
-   * even if it is a number, as Java's is.
+   * Returns whether a field is a version, and so a name rather than a quantity, even if it is a
+   * number, as Java's is.
    */
   private static boolean isVersion(SchemaField field) {
     return (field.column().endsWith("Version") && !field.isListed())

@@ -9,10 +9,7 @@ import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import java.util.List;
 
-/**
- * Converts sums and cross tables into Prometheus metrics and into rows for the command {@code
- * query}.
- */
+/** Converts sums and cross tables into Prometheus metrics and {@code query} tables. */
 public final class FieldExport {
 
   private static final Metric SUMMED =
@@ -66,8 +63,8 @@ public final class FieldExport {
   }
 
   /**
-   * Exports a cross table. The two fields are taken from its id, such as {@code
-   * configuration.insecure by version}.
+   * Exports a cross table, whose id names its two fields, as in {@code configuration.insecure by
+   * version}.
    */
   public static void addCross(String product, Chart cross, Export to) {
     var fields = cross.id().split(" by ", 2);

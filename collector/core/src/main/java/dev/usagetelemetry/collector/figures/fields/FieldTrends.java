@@ -39,14 +39,14 @@ import java.util.stream.Stream;
 public final class FieldTrends {
 
   /**
-   * The prefix of these charts' ids. It cannot clash with a field's chart, because no field name
-   * contains a colon.
+   * The id prefix of a field's chart over time. It cannot clash with another chart, because no
+   * field name contains a colon.
    */
   public static final String PREFIX = "trend:";
 
   private static final String JAVA = "environment.javaVersion";
 
-  /** The largest number of lines in one chart. Further lines go into another chart. */
+  /** The largest number of lines in one chart. Further lines start another chart. */
   private static final int MAX_LINES = 8;
 
   /**
@@ -65,8 +65,8 @@ public final class FieldTrends {
       boolean hasEachNodeOnce) {}
 
   /**
-   * Counts, for each day and condition, the nodes that meet the condition and those that do not. If
-   * no message of a day has the field, that day gets no row.
+   * Counts each day's nodes that meet each condition and those that do not. A day on which nobody
+   * reports the field gets no row.
    */
   private static final String SQL =
       """
@@ -87,9 +87,7 @@ public final class FieldTrends {
     this.threshold = threshold;
   }
 
-  /**
-   * Returns the charts over time for a product's fields. There are none if only one day is stored.
-   */
+  /** Returns the fields' charts over time, or none if only one day is stored. */
   public static List<Chart> of(Reporters reporters, List<SchemaField> fields, Headings headings)
       throws SQLException {
     var days = reporters.messages();
@@ -238,8 +236,8 @@ public final class FieldTrends {
   }
 
   /**
-   * Adds the charts of one field. The lines are sorted by their published numbers, because an order
-   * by the exact numbers would reveal more.
+   * Adds the charts of one field. The lines are sorted by their published peaks, because the exact
+   * order would reveal more.
    */
   private void add(
       String field, String title, String what, Map<String, Map<LocalDate, Trend.Day>> lines) {

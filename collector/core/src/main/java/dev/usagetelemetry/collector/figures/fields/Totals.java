@@ -41,8 +41,8 @@ public final class Totals {
                 + Sum.partial("once", count + " * _max_share");
     var columns = String.join(", ", FieldRows.PLACE, RoundedSum.SQL, Sum.sql("once"));
     var nodes = reporters.active().nodes();
-    // A mean for each cluster makes sense only among peers, because a leader counts other things
-    // than its workers.
+    // A mean for each cluster makes sense only if its nodes have the same role, because a leader
+    // counts other things than the nodes that it leads.
     var hasMeans =
         reporters.messages().arePeers()
             && nodes.where("_share = _max_share AND _share > 0").count()
@@ -59,8 +59,8 @@ public final class Totals {
   }
 
   /**
-   * Returns whether a field's sum over nodes makes sense. Durations are settings or ages, and the
-   * machine's figures may be capped for privacy, so neither is summed.
+   * Returns whether a field counts things or bytes, so that its sum over nodes makes sense. The
+   * machine's figures are excluded, because they may be capped for privacy.
    */
   public static boolean addsUp(SchemaField field) {
     return field.kind() == SchemaField.Kind.SIZE
@@ -85,10 +85,7 @@ public final class Totals {
     }
   }
 
-  /**
-   * Returns the sums of the fields that the given charts show, and of the further fields named in
-   * {@code more}.
-   */
+  /** Returns the published sums of the fields in {@code charts} and in {@code more}. */
   public List<Total> of(List<Chart> charts, List<String> more) {
     return Stream.concat(charts.stream().map(Chart::id), more.stream())
         .distinct()
@@ -96,15 +93,12 @@ public final class Totals {
         .toList();
   }
 
-  /** Returns the sum of a field, or nothing if the field is not summed or its sum is hidden. */
+  /** Returns the sum of a field, or nothing if no sum is published. */
   public Optional<Total> of(String field) {
     return Optional.ofNullable(byField.get(field));
   }
 
-  /**
-   * Returns the sentence that states a field's sum, or an empty string if the field is not summed
-   * or its sum is hidden.
-   */
+  /** Returns a sentence with a field's sum, or an empty string if no sum is published. */
   String words(String field) {
     var total = byField.get(field);
     if (total == null) {

@@ -57,12 +57,11 @@ public final class VersionTallies {
     }
   }
 
-  /** Returns one chart for each field that counts by version, if some version can be shown. */
+  /** Returns a chart for each field that counts by version and has a publishable version. */
   public List<Chart> charts() {
     return charts;
   }
 
-  /** Returns the sums that the charts show, one for each field and version. */
   public List<Total> totals() {
     return totals;
   }

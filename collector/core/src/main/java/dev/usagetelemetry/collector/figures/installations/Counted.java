@@ -5,12 +5,12 @@ import java.util.Locale;
 
 /** Says whether the nodes in a product's figures are servers or server starts. */
 public enum Counted {
-  /** Most messages have an id that survives a restart, so each server counts once. */
+  /** Most installations have ids that survive a restart, so their servers count once. */
   SERVERS,
-  /** Most messages have no id that survives a restart, so a server may count several times. */
+  /** Most installations have no id that survives a restart, so a server may count several times. */
   STARTS;
 
-  /** The warning that the page shows next to every sum over server starts. */
+  /** The page's warning for a sum that may count a restarted server several times. */
   public static final String SUM_OF_STARTS =
       "This may be too high: a server without a lasting id is summed once for each of its starts";
 

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the charts of the number of installations by day, by week and by month. */
+/** Makes the charts of the number of installations and nodes over time. */
 public final class InstallationCharts {
 
   /**
-   * The variants of a chart of installations, depending on how exactly they are known. Each has its
-   * description and its columns.
+   * The description and columns of a chart of installations, depending on how exactly their number
+   * is known.
    */
   private enum Known {
     ALL("An installation is a cluster, or a server alone.", "installations"),
@@ -82,10 +82,10 @@ public final class InstallationCharts {
   }
 
   /**
-   * Returns a chart with one row for each day, week or month.
+   * Returns a chart with one row for each span.
    *
-   * @param characters how many leading characters of the first date name a row: 10 for a day, and 7
-   *     for a month
+   * @param characters how much of a span's first date names its row: 10 for a day or week, and 7
+   * for a month
    */
   private Chart chart(String id, String title, String first, List<DaySpan> spans, int characters) {
     var known = known(spans);
@@ -106,8 +106,8 @@ public final class InstallationCharts {
   }
 
   /**
-   * Returns the sentence that explains how the daily line treats short-lived installations, or an
-   * empty string if it treats them as the headline does.
+   * Returns the sentence that explains how the daily line of installations hides small groups: by
+   * including the short-lived installations, or by gaps. It is empty if the line needs neither.
    */
   private String shortLived(List<DaySpan> days) {
     if (inLine != counted) {
@@ -145,9 +145,9 @@ public final class InstallationCharts {
   }
 
   /**
-   * Returns the installations on a span's busiest day, or null if they are too few. That decides
-   * whether an upper bound is shown, because a few servers that restart often could otherwise add
-   * up to a publishable group.
+   * Returns the installations on a span's busiest day, or null if they are too few. No upper bound
+   * may then be shown, because a few servers that restart often could look like a publishable
+   * group.
    */
   private @Nullable Figure busiest(DaySpan span) {
     return threshold.count(

@@ -42,8 +42,7 @@ public final class InstallationCounts {
   }
 
   /**
-   * Returns the complete weeks or months of the stored days. A partial one is left out, because it
-   * would look like a drop.
+   * Returns the complete weeks or months of the stored days. A partial one would look like a drop.
    */
   private List<DaySpan> whole(UnaryOperator<LocalDate> next) {
     return data.split(next).stream()
@@ -53,11 +52,10 @@ public final class InstallationCounts {
   }
 
   /**
-   * Returns whether the daily line of installations includes the short-lived ones, which is the
-   * same on all its days. A reader could subtract that line from the nodes, so it cannot exclude
-   * them on a day when only a few installations are short-lived, or only a few are not. If such
-   * days are rare, they become gaps. Otherwise the whole line includes the short-lived
-   * installations.
+   * Returns which installations the daily chart counts on all its days. A reader could subtract the
+   * chart from the nodes, so a day on which leaving out the short-lived installations reveals a
+   * small group becomes a gap. If more than a tenth of the days would be gaps, the chart counts
+   * everybody.
    */
   Population inLine() {
     var days = data.eachDay();
@@ -66,8 +64,8 @@ public final class InstallationCounts {
   }
 
   /**
-   * Returns whether a span's installations may be published both with and without the short-lived
-   * ones, because the two numbers together reveal no small group.
+   * Returns false if this product's count leaves out short-lived installations, and comparing it
+   * with the span's published total would reveal a small group.
    */
   boolean maySetApart(DaySpan span) {
     var all = installations.in(span, Population.EVERYBODY).atLeast();

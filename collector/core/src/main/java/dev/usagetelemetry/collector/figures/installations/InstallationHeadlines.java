@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class InstallationHeadlines {
 
-  /** The number of standard deviations that a change must exceed before it is reported. */
+  /** The number of standard deviations that a change must reach to be reported. */
   private static final double MIN_DEVIATIONS = 4;
 
   private final InstallationCounts counts;
@@ -40,8 +40,8 @@ public final class InstallationHeadlines {
   }
 
   /**
-   * Returns the headline of the active installations. The short-lived ones get a second headline if
-   * they are counted separately and neither group is too small.
+   * Returns the headline of the active installations, and a second one for the short-lived ones if
+   * they may be counted separately.
    */
   public List<Headline> headlines() {
     var all = Estimate.of(active.all().atLeast(), active.all().atMost());
@@ -87,18 +87,17 @@ public final class InstallationHeadlines {
   }
 
   /**
-   * Returns the words that mark the number of installations as a lower or an upper bound. Without
-   * ids, a server that restarts several times a day looks like several short-lived servers. A
-   * number that excludes those may miss that server, and a number that includes them may count it
-   * several times.
+   * Returns the words that mark the number of installations as a bound. Without ids, a server that
+   * restarts often looks like several short-lived servers. So a number without the short-lived ones
+   * may be too low, and one with them too high.
    */
   private static String bound(boolean areShortLivedApart) {
     return areShortLivedApart ? "or more " : "or fewer at a time ";
   }
 
   /**
-   * Returns a sentence about whether there are more or fewer installations than a month ago, or
-   * nothing if chance could explain the difference.
+   * Returns a sentence that says that there are more or fewer installations than a month ago, or
+   * nothing if the data cannot show a difference beyond chance.
    */
   public Optional<String> change() {
     if (data.days() < MONTH + Messages.ACTIVE_DAYS
@@ -127,8 +126,7 @@ public final class InstallationHeadlines {
 
   /**
    * Returns the median of a week's daily installations, so that a short outage does not look like a
-   * loss. Returns 0 if a day has no messages at all, because the days next to it are then
-   * incomplete too.
+   * loss. Returns 0 if a day has no messages, because its neighbors are then incomplete too.
    */
   private long onAnyDay(DaySpan week) {
     var inLine = counts.inLine();

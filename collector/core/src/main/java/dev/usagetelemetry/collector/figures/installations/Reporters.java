@@ -14,8 +14,8 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * The inputs that all figures of one product share: its messages, and the nodes and installations
- * that have reported.
+ * The messages of one product, and the nodes and installations that sent them, as the input of all
+ * its figures.
  */
 public record Reporters(
     Product product,
@@ -25,12 +25,12 @@ public record Reporters(
     InstallationCounts counts,
     PublicationPolicy policy) {
 
-  /** Reads a product's messages, and counts its nodes and installations. */
   public static Reporters of(Product product, Messages messages, PublicationPolicy policy)
       throws SQLException {
     var active = new ActiveInstallations(messages);
-    // Only the vendor knows whether short-lived nodes are tests or servers that are replaced daily.
-    // They also count if there is nobody else, or only one stored day.
+    // Only the vendor knows whether short-lived nodes are tests or real servers that are replaced
+    // daily. They count on the vendor's request, or if there are no other nodes or only one stored
+    // day.
     var withShortLived =
         policy.withTests()
             || messages.span().days() == 1
@@ -45,7 +45,6 @@ public record Reporters(
         policy);
   }
 
-  /** Returns whether all stored messages of a span could be read. */
   public Completeness completeness(DaySpan days) {
     return Completeness.COMPLETE.unless(messages.lastGap(days).isPresent());
   }

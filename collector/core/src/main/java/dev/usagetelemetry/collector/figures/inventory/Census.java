@@ -50,8 +50,8 @@ public record Census(
   private static final String INSECURE = "configuration.insecure";
 
   /**
-   * The largest number of combinations of versions and settings that are read. Only fake messages
-   * produce more.
+   * The largest number of combinations of versions and settings to read. Only fake messages produce
+   * more.
    */
   private static final int MAX_COMBINATIONS = 5_000;
 
@@ -95,8 +95,8 @@ public record Census(
   }
 
   /**
-   * Builds the census for a public page from the product's published charts alone, so that a reader
-   * learns nothing by subtracting one from the other.
+   * Builds a public page's census from the product's published charts, so that subtracting one from
+   * the other reveals nothing.
    *
    * @param shown the groups of the bar charts, beginning with the versions
    */
@@ -155,8 +155,8 @@ public record Census(
   }
 
   /**
-   * Builds the census from the messages themselves. That is allowed only with {@code --min-group
-   * 1}, when nothing is hidden.
+   * Builds the census from the messages themselves, which is allowed only if nothing is hidden
+   * ({@code --min-group 1}).
    */
   public static Census ofMessages(
       Reporters reporters,

@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The figures of all products together, for the page's section "All products". If small groups are
- * hidden, it only adds up figures that are published or rounded for each product, and treats
- * whatever is hidden as unknown.
+ * hidden, it only adds up each product's published or rounded figures.
  *
- * @param day the last finished day, or today if there is no other
+ * @param day the latest finished day of any product, or today if there is none
  * @param unrecognized the nodes for which the agent has no profile. Null if none has reported,
- *     which does not mean zero, because such servers are silent by default
- * @param versions has each node once for its product, and once more for each of its components
- * @param java has each node once, the newest Java release first
+ * which does not mean zero, because such servers are silent by default
+ * @param versions counts a node for its product, and again for each of its components
+ * @param java the nodes by Java release, the newest first
  */
 public record Inventory(
     LocalDate day,
@@ -43,7 +42,8 @@ public record Inventory(
     /** Support has ended for the node's product version, or for one of its components. */
     UNSUPPORTED,
     /**
-     * Support has ended for one of the node's components. Only nodes with components are checked.
+     * Support has ended for one of the node's components. This is checked only with {@code
+     * --min-group 1}, and only for components that are expected to have support dates.
      */
     UNSUPPORTED_COMPONENT,
     UNSUPPORTED_JAVA,
@@ -60,11 +60,11 @@ public record Inventory(
   }
 
   /**
-   * The numbers of nodes that have a risk, do not have it, or cannot be checked. {@code yes} and
-   * {@code no} are null instead of zero if any node is unknown, and all three are if a stored day
-   * of the week cannot be read.
+   * The numbers of nodes that have a risk ({@code yes}), lack it, or cannot be checked. A zero that
+   * unchecked nodes or unreadable messages could make false is null.
    *
-   * @param fewerThan replaces {@code yes} if some nodes have the risk, but too few in each product
+   * @param fewerThan a number that {@code yes} stays below, if it is null because each product has
+   * too few such nodes
    */
   public record RiskCounts(
       Question question,
@@ -84,15 +84,14 @@ public record Inventory(
   }
 
   /**
-   * The nodes that run one version of a product or component on one Java release.
+   * The nodes that run one version of a product or component on one Java release. If small groups
+   * are hidden, {@code java} and the two counts about security are null. A component has no such
+   * counts either.
    *
    * @param product the id of the product or the component
    * @param inside for a component, the id of the product that contains it
-   * @param java null if small groups are hidden
-   * @param securityUnknown the nodes that do not report whether they are insecure. Null for a
-   *     component, and null if small groups are hidden
-   * @param insecure the insecure nodes. Null in the same two cases, and instead of zero if the
-   *     security of some nodes is unknown
+   * @param insecure null instead of zero if the security of some nodes is unknown
+   * @param securityUnknown the nodes that do not report whether they are insecure
    */
   public record Item(
       String product,

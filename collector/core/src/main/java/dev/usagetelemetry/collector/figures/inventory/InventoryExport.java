@@ -11,8 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the figures of all products together into Prometheus metrics and into rows for the
- * command {@code query}.
+ * Converts the combined figures of all products into Prometheus metrics and {@code query} tables.
  */
 public final class InventoryExport {
 

@@ -53,11 +53,10 @@ public final class InventoryMaker {
   }
 
   /**
-   * Builds the inventory. It leaves out a product that has not reported for 7 days, and includes
-   * one whose first messages came today.
+   * Combines the products that reported today, or in the 7 days until the latest finished day of
+   * any product. Returns null if there is none.
    *
    * @param gaps the unreadable days of all products
-   * @return null if no product is left
    */
   public @Nullable Inventory make(List<Census> all, LocalDate today, Gaps gaps) {
     var day =
@@ -86,7 +85,10 @@ public final class InventoryMaker {
         java(current, present));
   }
 
-  /** Returns the counts for each risk, but leaves out a risk for which no node was checked. */
+  /**
+   * Returns the counts for each risk, except one that applies to no node, such as vulnerabilities
+   * if no advisories were given.
+   */
   private List<Inventory.RiskCounts> answers(
       List<Census> all, LocalDate day, Completeness completeness) {
     var asked = new ArrayList<Inventory.RiskCounts>();

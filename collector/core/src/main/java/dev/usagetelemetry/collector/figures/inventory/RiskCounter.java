@@ -22,8 +22,8 @@ public final class RiskCounter {
   }
 
   /**
-   * Counts a product's nodes that have a risk, lack it, or cannot be checked for it. Support is
-   * judged as of {@code day}.
+   * Counts a product's nodes that have a risk, lack it, or cannot be checked. Unless the census
+   * already has these counts, support is judged as of {@code day}.
    */
   Survey to(Question question, Census census, LocalDate day) {
     var known = census.withComponents().get(question);

@@ -33,7 +33,7 @@ public final class DayNotes {
 
   private DayNotes() {}
 
-  /** Returns a note that names a product's unreadable days, if it has any. */
+  /** Returns a note about a product's unreadable days, if it has any. */
   public static Optional<Note> damaged(Product product, Gaps gaps) {
     return note(
         product,
@@ -42,7 +42,7 @@ public final class DayNotes {
         "The figures of %s have a gap: stored messages of %s cannot be read.");
   }
 
-  /** Returns a note that names the stored days after today, if any product has such days. */
+  /** Returns a note about messages that are stored under a day after today, if there are any. */
   public static Optional<Note> future(DataFolder data, LocalDate today) {
     try {
       var words =

@@ -49,8 +49,8 @@ public final class FieldNotes {
   }
 
   /**
-   * Returns the notes about a product's fields for the last 90 days, in which the users of features
-   * are counted.
+   * Returns the notes about a product's fields. They cover the last 90 days, because the users of
+   * features are counted that far back.
    */
   public static List<Note> of(Product product, Messages days) throws SQLException {
     var made = new FieldNotes(product);
@@ -120,8 +120,8 @@ public final class FieldNotes {
   }
 
   /**
-   * Returns whether this field's figures treat a node that omits a token (a word from the field's
-   * fixed list) as a non-user. It then matters whether the node's release knows that token.
+   * Returns whether a node that omits a token (a word from this field's fixed list) counts as a
+   * non-user, so that it matters whether its release knows the token.
    */
   private boolean dependsOnItsList(SchemaField field) {
     return field.isListed()

@@ -1,12 +1,11 @@
 package dev.usagetelemetry.collector.figures.losses;
 
 /**
- * A sentence that explains why some figures may be wrong. It has no count, because a count could
- * reveal a small group.
+ * A sentence that explains why some figures may be wrong. It has no count, which could reveal a
+ * small group.
  *
- * @param product the product's id; empty if the note is about all products
- * @param field the field or tally that the note is about; empty if it is about all figures of the
- *     product
+ * @param product the product's id; empty for all products
+ * @param field the affected field; empty for all fields
  */
 public record Note(String product, String field, Cause cause, String words) {
   /** The reason for a note, for programs that read figures.json. */
@@ -38,8 +37,8 @@ public record Note(String product, String field, Cause cause, String words) {
   }
 
   /**
-   * Returns whether this note is about the given field, token or chart. A chart's id may have a
-   * prefix such as {@code daily:}, which is ignored.
+   * Returns whether this note names the field that {@code id} is or belongs to. A chart's prefix,
+   * such as {@code daily:}, is ignored.
    */
   public boolean isAbout(String id) {
     var name = id.substring(id.indexOf(':') + 1);

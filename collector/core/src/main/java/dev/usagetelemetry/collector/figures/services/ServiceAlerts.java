@@ -13,10 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/**
- * Exports the Prometheus metrics on which alerts about single services are based. Each sample has
- * the service as a label.
- */
+/** Exports the Prometheus metrics for alerts about single services. */
 final class ServiceAlerts {
 
   /** The largest number of samples for advisories. With 5,000 services, that is ten for each. */
@@ -39,8 +36,8 @@ final class ServiceAlerts {
   static final List<Metric> METRICS = List.of(ADVISORY, SUPPORT, SUPPORT_END, LAST_REPORT);
 
   /**
-   * Decides which advisories are exported if there are too many. Alerts are about new problems, so
-   * the latest high and critical advisories come first.
+   * Orders the advisories for export. Alerts are about new problems, so the latest high and
+   * critical ones come first.
    */
   private static final Comparator<Advisory> MOST_URGENT_FIRST =
       Comparator.comparing((Advisory each) -> each.severity().compareTo(Severity.HIGH) > 0)
@@ -67,8 +64,8 @@ final class ServiceAlerts {
           .ifPresent(last -> to.add(LAST_REPORT, threshold.time(last), of));
       queue.add(new Pending(of, advisories(service).iterator()));
     }
-    // The services take turns, so that each service gets its most urgent advisories exported before
-    // the limit is reached.
+    // The services take turns, so that each gets its most urgent advisories exported before the
+    // limit is reached.
     var room = MAX_ADVISORIES;
     while (room > 0 && !queue.isEmpty()) {
       var next = queue.remove();

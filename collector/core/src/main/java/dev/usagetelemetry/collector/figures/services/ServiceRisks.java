@@ -33,21 +33,18 @@ final class ServiceRisks {
           .thenComparing(Services.Risk::nextEnd, Comparator.nullsLast(Comparator.naturalOrder()));
 
   /**
-   * The result for one version of a product, component or library: the catalog's assessment, and
-   * the form in which the outputs show it.
+   * The advisories and support status of one software version, in full and as the outputs show
+   * them.
    */
   private record Judged(NodeRisk.Part risk, Services.Part shown) {}
 
   private final Products products;
   private final PublicationPolicy policy;
 
-  /**
-   * The day on which support is judged. That is today, because support also ends while a service
-   * does not report.
-   */
+  /** Support is judged as of today, because it also ends while a service does not report. */
   private final LocalDate today;
 
-  /** Caches the result for each version, because many services share the same versions. */
+  /** Caches each version's risks, because many services share versions. */
   private final Map<RunningVersion, Judged> judged = new HashMap<>();
 
   ServiceRisks(Products products, PublicationPolicy policy, LocalDate today) {
@@ -59,9 +56,8 @@ final class ServiceRisks {
   /**
    * Assesses the risks of one service.
    *
-   * @param name the service's label; null for the nodes without a label
-   * @param unseen placeholders for software that the service may run but that its readable messages
-   *     do not show
+   * @param name its label; null for the nodes without one
+   * @param unseen placeholders for software that only unreadable messages may show
    */
   Services.Service service(
       @Nullable String name, List<Sighting> running, List<RunningVersion> unseen) {

@@ -36,9 +36,8 @@ public record Services(
     List<Service> list,
     Figure unlisted) {
   /**
-   * The numbers of services that have a risk ({@code yes}), lack it, or cannot be checked. A zero
-   * {@code yes} becomes null if a service is unchecked, and a zero {@code yes} or {@code unknown}
-   * if messages of the week are missing.
+   * The numbers of services that have a risk ({@code yes}), lack it, or cannot be checked. {@code
+   * yes} and {@code unknown} are null instead of a zero that missing data could make false.
    */
   public record RiskCounts(
       @Nullable Figure yes, Figure no, @Nullable Figure unknown, @JsonIgnore Survey survey) {
@@ -108,14 +107,14 @@ public record Services(
       @JsonIgnore AffectedStatus verdict) {}
 
   /**
-   * The combined risk of several pieces of software.
+   * The combined risk of the software that a service runs.
    *
-   * @param advisories the number of advisories that affect any piece; null instead of zero if some
-   *     piece could not be checked
+   * @param advisories the number of advisories that affect it; null instead of zero if some
+   * software other than Java could not be checked
    * @param worst the id of the most severe advisory
-   * @param support ended if any piece's support has ended, and supported only if every piece that
-   *     has such dates is supported
-   * @param nextEnd the first day on which a piece that is supported now will no longer be
+   * @param support ended if any software's support has ended; otherwise unknown if expected dates
+   * are missing
+   * @param nextEnd the earliest end of support after today
    */
   public record Risk(
       @Nullable Figure advisories,

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts the figures of the services into Prometheus metrics and into rows for the command {@code
- * query}.
- */
+/** Converts the figures of the services into Prometheus metrics and {@code query} tables. */
 public final class ServicesExport {
   private static final Metric SERVICES =
       new Metric("services", "Services of your own fleet, by their answer to a question");

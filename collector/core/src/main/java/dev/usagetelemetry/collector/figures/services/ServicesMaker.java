@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Groups the nodes of all products into services by their labels (contributing/decisions/0038). */
 public final class ServicesMaker {
-  /**
-   * The largest number of rows in the table of services. With more, a browser becomes noticeably
-   * slow.
-   */
+  /** The largest number of rows in the table of services. More would slow down a browser. */
   private static final int MAX_ROWS = 5_000;
 
   private final PublicationPolicy policy;
@@ -38,7 +35,7 @@ public final class ServicesMaker {
   private long unread;
 
   /**
-   * Creates a maker to which the products are then added.
+   * Creates a maker without any product.
    *
    * @param gaps the unreadable days of all products, because a service may run any product
    */
@@ -49,7 +46,7 @@ public final class ServicesMaker {
     this.risks = new ServiceRisks(products, policy, today);
   }
 
-  /** Reads the services that run a product. It does nothing unless service labels may be shown. */
+  /** Reads the services that run a product, if service labels may be shown. */
   public void add(Product product, Messages days) throws SQLException {
     if (policy.withServices()) {
       var own = Sighting.of(product, days);
@@ -96,9 +93,9 @@ public final class ServicesMaker {
   }
 
   /**
-   * Assesses a service by the versions that it still runs. A process reports every 24 hours, so a
-   * combination of versions is dropped if the service's latest report is 24 hours newer, or is from
-   * a later day that is over.
+   * Assesses a service by the versions that it still runs. A process reports every 24 hours, so
+   * versions are dropped if the service has a report that is at least 24 hours newer, or is from a
+   * later finished day.
    */
   private Services.Service service(String name, List<Sighting> ofService) {
     var latest = Collections.max(ofService, Comparator.comparingLong(Sighting::from));
@@ -113,8 +110,8 @@ public final class ServicesMaker {
   }
 
   /**
-   * Returns a placeholder for unknown software if a day since {@code first} cannot be read. That
-   * day may hold the only report of a process that still runs.
+   * Returns a placeholder for unknown software if {@code first} or a later day cannot be read. That
+   * day may hold the only report of a running process.
    */
   private List<RunningVersion> unseenSince(LocalDate first) {
     return gaps.anySince(first) ? List.of(RunningVersion.UNREADABLE) : List.of();

@@ -35,8 +35,8 @@ record Sighting(
   static final long DAY = 86_400;
 
   /**
-   * The largest number of rows (a service with one combination of versions) that are read for a
-   * product. Only labels that change with each pod produce more.
+   * The largest number of a product's combinations of service and versions to read. Only labels
+   * that change with each pod produce more.
    */
   private static final int MAX_SIGHTINGS = 20_000;
 
@@ -61,7 +61,8 @@ record Sighting(
       """;
 
   /**
-   * Returns a product's nodes of the last week, grouped by service and versions, the latest first.
+   * Returns a product's recent nodes in groups by service and versions, the latest first, and at
+   * most {@link #MAX_SIGHTINGS} groups.
    */
   static List<Sighting> of(Product product, Messages days) throws SQLException {
     var messages = days.latestOfEachNode();

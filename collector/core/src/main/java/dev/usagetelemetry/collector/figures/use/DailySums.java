@@ -33,8 +33,8 @@ final class DailySums {
   private static final int DAYS = 60;
 
   /**
-   * Sums each field on each day. The omitted short-lived nodes matter only for one flag, which is
-   * true if the sum is 0 although an omitted node has a count above zero.
+   * Sums each field on each day, without the omitted short-lived nodes. The fourth column is true
+   * if the sum is 0 although an omitted node has a count above zero.
    */
   private static final String SQL =
       """
@@ -90,8 +90,8 @@ final class DailySums {
   }
 
   /**
-   * Returns one row for each day, with one number for each field. There are no rows if all numbers
-   * are hidden.
+   * Returns a row with the fields' sums for each day, beginning with the first day on which a sum
+   * may be shown.
    */
   List<Row> rows(List<SchemaField> fields, Threshold threshold) {
     var shown = new HashMap<String, Map<LocalDate, Figure>>();
@@ -107,7 +107,7 @@ final class DailySums {
             span.dates(),
             fields.stream().map(SchemaField::column).toList(),
             (day, column) -> Optional.ofNullable(requireNonNull(shown.get(column)).get(day)));
-    // The days before the fields were first reported are left out.
+    // The days before the first published number are left out.
     return rows.stream().dropWhile(row -> !row.hasFigure()).toList();
   }
 }

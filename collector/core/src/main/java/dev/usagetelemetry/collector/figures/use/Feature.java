@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  */
 public record Feature(List<SchemaField> fields, String word, String isUsed) {
 
-  /** Returns the feature that is in use when a counter is above 0. */
   static Feature of(SchemaField count) {
     return new Feature(List.of(count), "", DuckDb.quoteIdentifier(count.column()) + " > 0");
   }

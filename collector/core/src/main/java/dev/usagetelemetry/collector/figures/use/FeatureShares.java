@@ -23,15 +23,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the share of installations that use each of several features. A share is zero only if
- * everybody who could report the feature has done so. Otherwise it is unknown: an installation
- * lacks a field that its release can report, the collector has dropped a value or lost a day, or an
- * opt-in may withhold the token.
+ * Computes the share of installations that use each of several features. A share of zero becomes
+ * unknown if missing data could hide a user, such as a dropped value, an unreadable day or a
+ * withheld token.
  */
 public final class FeatureShares {
 
   /**
-   * The number of features in one query. It is limited because DuckDB takes milliseconds to plan
+   * The number of features in one query, which is limited because DuckDB takes milliseconds to plan
    * each aggregate.
    */
   private static final int BATCH_SIZE = 250;
@@ -59,9 +58,9 @@ public final class FeatureShares {
   private final Map<Integer, Map<LocalDate, Gap>> gaps = new HashMap<>();
 
   /**
-   * Reads the messages, and counts the users of the features.
+   * Counts the users of the features in each span.
    *
-   * @param spans the spans of days, with the same limits as in {@link FeatureUsers}
+   * @param spans at most 31 spans, within the last 90 days and today
    */
   public FeatureShares(Reporters reporters, List<Feature> features, List<DaySpan> spans)
       throws SQLException {
@@ -162,7 +161,7 @@ public final class FeatureShares {
             completeness);
   }
 
-  /** Returns the installations whose messages lack a feature's field. */
+  /** Returns the installations or nodes whose messages lack a feature's field. */
   public Headcount silent(int feature, DaySpan span) {
     var counted = users.of(feature, span);
     return Headcount.of(counted.all()).minus(Headcount.of(counted.reporting()));

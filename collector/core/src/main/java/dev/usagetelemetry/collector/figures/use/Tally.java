@@ -4,11 +4,10 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 
 /**
- * Describes a field that counts by token (a word from a fixed list), for figures.json and the page.
+ * Describes a field that counts by token (a word from a fixed list).
  *
- * @param field the field's key in a message
- * @param chart the id of the field's chart, which does not exist if too few nodes report the field
- * @param unused the tokens that certainly nobody has reported; the chart has the tokens in use
+ * @param chart the id of the chart of the tokens in use, which may not exist
+ * @param unused the tokens that certainly no active node uses
  * @param unknown the tokens of which it is not known whether anybody uses them
  */
 public record Tally(

@@ -39,8 +39,8 @@ public final class TallyCharts {
           .thenComparing(Comparator.nullsLast(Comparator.<Figure>reverseOrder()));
 
   /**
-   * Sorts the rows of a chart by their users, and then by their sums. It compares only published
-   * numbers, because an order by the exact numbers would reveal more.
+   * Sorts the rows of a chart by their users, and then by their sums, the highest first. It
+   * compares only published numbers, because an order by the exact numbers would reveal more.
    */
   public static final Comparator<Row> BY_USE =
       Comparator.comparing((Row row) -> row.figure(1), HIGHEST_FIRST)

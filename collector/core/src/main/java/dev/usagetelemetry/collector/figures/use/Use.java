@@ -7,11 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The figures of how much one feature is used. A number is null if it is hidden or unknown.
  *
- * @param among the unit of {@code users} and {@code percent}: "installations", or "nodes" if
- *     messages do not reveal which nodes belong together
- * @param users how many have used the feature at least once
+ * @param among the unit of {@code users}: "installations" or "nodes"
+ * @param users how many have used the feature in the last week
  * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
- * @param perDay the uses in the whole fleet on the last day
+ * @param perDay the uses on the last finished day, by default without short-lived nodes
  * @param perDayAtMost the upper bound of these uses, if agents have rounded their counts down
  * @param fewerThan the number that {@code users} stays below, if they are too few
  */

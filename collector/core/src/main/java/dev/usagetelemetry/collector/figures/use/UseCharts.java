@@ -23,12 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Makes the chart of who uses which feature, and the charts of daily sums: one for each count of
- * uses, and one for each count that {@code --cross} names.
+ * Makes the chart of who uses which feature, and the charts of the daily sums of uses and of the
+ * counts that {@code --cross} names.
  */
 public final class UseCharts {
 
-  /** The prefix of the id of a chart of uses per day. */
   public static final String USES = "daily:";
 
   public static final String SUM = "sum:";
@@ -41,7 +40,6 @@ public final class UseCharts {
   private final List<Use> uses = new ArrayList<>();
   private final List<Chart> charts = new ArrayList<>();
 
-  /** Makes the charts. If the product has no field for them, no message is read. */
   public UseCharts(Reporters reporters, List<SchemaField> fields, Headings headings)
       throws SQLException {
     this.headings = headings;
@@ -125,8 +123,7 @@ public final class UseCharts {
       var survey = all.of(at, active.week());
       if (survey != null) {
         var share = survey.yes();
-        // If the users are too few to be shown, their sum is hidden too, because it would reveal
-        // something about them.
+        // The sum of too few users is hidden too, because it would reveal something about them.
         var sum = sums.on(day, field).filter(any -> share.count() != null);
         var use =
             new Use(

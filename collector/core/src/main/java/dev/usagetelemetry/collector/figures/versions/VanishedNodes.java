@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds releases after which unusually many nodes stop reporting. It uses a log-rank test, which
- * compares on each day the nodes that ran a version with the nodes that ran any other. So neither
- * an outage nor a wave of upgrades counts against a release. Each node is weighted by its share of
- * an installation, because the nodes of a cluster stay or leave together.
+ * Finds releases after which unusually many nodes stop reporting. A log-rank test compares each
+ * day's nodes on a version with all others, so that neither an outage nor a wave of upgrades counts
+ * against a release. A node is weighted by its share of an installation, because a cluster's nodes
+ * leave together.
  */
 public final class VanishedNodes {
 
@@ -34,7 +34,8 @@ public final class VanishedNodes {
   private static final int DAYS_UNTIL_GONE = 7;
 
   /**
-   * The number of standard deviations by which a version's losses must exceed the expected losses.
+   * The number of standard deviations by which a version's vanished nodes must exceed the expected
+   * number.
    */
   private static final double MIN_DEVIATIONS = 4;
 
@@ -69,7 +70,6 @@ public final class VanishedNodes {
 
   private VanishedNodes() {}
 
-  /** Returns a sentence for each release after which unusually many nodes have vanished. */
   public static List<String> words(Messages days, VersionCounts versions, Threshold threshold)
       throws SQLException {
     var everybody = new HashMap<LocalDate, Nodes>();

@@ -70,8 +70,8 @@ public final class VersionCharts {
   }
 
   /**
-   * Returns the sentence that explains approximate numbers in the charts over time, or an empty
-   * string if all numbers are exact.
+   * Returns a sentence on why some daily numbers are approximate, or an empty string if all are
+   * exact.
    */
   private String precision() {
     var days = versions.days().stream().map(versions::on);
@@ -81,10 +81,6 @@ public final class VersionCharts {
         .orElse("");
   }
 
-  /**
-   * Returns the chart of the percentage of nodes that ran each release, by the days since it came
-   * out.
-   */
   private Chart spread(List<Release> dated) {
     var rows = new ArrayList<Row>();
     for (var passed = 0; passed <= MAX_DAYS; passed++) {
@@ -92,8 +88,7 @@ public final class VersionCharts {
       for (var release : dated) {
         row = row.with(percent(release, passed));
       }
-      // A day without a figure is kept if it lies between days with figures, so that the axis does
-      // not skip days.
+      // An empty day between days with figures is kept, so that the axis skips no day.
       if (row.hasFigure() || !rows.isEmpty()) {
         rows.add(row);
       }

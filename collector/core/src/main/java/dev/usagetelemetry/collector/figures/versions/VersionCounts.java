@@ -29,14 +29,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how many nodes ran each version on each day. Every figure about versions comes from these
- * same groups, so that no chart reveals what another chart hides.
+ * Counts the nodes on each version and day. All figures about versions use these same groups, so
+ * that no chart reveals what another hides.
  */
 public final class VersionCounts {
 
   /**
-   * The largest number of versions in a chart over time, which is the number of colors that the
-   * page has.
+   * The largest number of versions that a chart over time names, because the page has that many
+   * colors.
    */
   private static final int MAX_VERSIONS = 12;
 
@@ -44,8 +44,8 @@ public final class VersionCounts {
   private static final int MAX_BARS_IF_EXACT = 50;
 
   /**
-   * The number of newest versions that get a place in the charts even if older versions have more
-   * nodes.
+   * The number of newest versions with enough active installations that get a place in the charts,
+   * even if older versions have more nodes.
    */
   private static final int LATEST = 3;
 
@@ -95,8 +95,8 @@ public final class VersionCounts {
     var byDay = new TreeMap<LocalDate, Map<String, Headcount>>();
     counts.forEach((day, ofDay) -> byDay.put(day, group(ofDay, named)));
     this.days = threshold.breakdowns(byDay);
-    // If nothing is hidden, the bar chart may have more versions than the charts over time, which
-    // are limited by their colors.
+    // If nothing is hidden, the bar chart may have more versions than the charts over time have
+    // colors.
     var frequent = threshold.breakdown(running).labels().stream().limit(MAX_BARS_IF_EXACT).toList();
     this.now = on(shown.to()).next(group(running, threshold.hidesNothing() ? frequent : named));
     this.names = named.stream().filter(this::isShown).toList();
@@ -107,9 +107,8 @@ public final class VersionCounts {
   }
 
   /**
-   * Chooses the versions that the charts name: the most common ones now, then the newest, then
-   * common ones of the past. The result is sorted by the nodes over all days, so that each version
-   * keeps its place in the chart.
+   * Chooses the versions that the charts name: the most common ones now, the newest, then common
+   * ones of the past. They are sorted by their nodes over all days, so that each keeps its place.
    */
   private List<String> named(Map<String, Headcount> current) {
     var sums = new HashMap<String, Headcount>();
@@ -195,35 +194,29 @@ public final class VersionCounts {
     return policy.isListed(product.id(), name);
   }
 
-  /** Returns what the files of {@code --versions} say about a version, such as its dates. */
   Release release(String name) {
     return policy.release(product.id(), name);
   }
 
-  /** Returns the nodes of the active installations, grouped by version. */
+  /** Returns the active nodes, grouped by version. */
   public Breakdown now() {
     return now;
   }
 
   /**
-   * Returns the label of the bar that includes a message's version in the chart of active nodes:
-   * the version's shown name, or "other".
+   * Returns the bar of a message's version in the chart of active nodes: its shown name, or
+   * "other".
    */
   public String barOf(@Nullable String version) {
     return now.labels().contains(nameOf(version)) ? nameOf(version) : Grouping.OTHER;
   }
 
-  /**
-   * Returns each date that the charts over time cover, including days on which no node reported.
-   */
+  /** Returns the dates of the charts over time, including days without messages. */
   public List<LocalDate> days() {
     return shown.dates();
   }
 
-  /**
-   * Returns the exact nodes of each day and version. These counts must pass the threshold for small
-   * groups before they are shown.
-   */
+  /** Returns the exact nodes of each day and version, with small groups not yet hidden. */
   public List<DailyNodes.Group> rows() {
     return rows;
   }

@@ -62,7 +62,7 @@ public final class VersionHeadlines {
 
   /**
    * Returns the statement about the installations that run only the latest three versions, or
-   * nothing if it is not known which versions these are.
+   * nothing if these are unknown.
    */
   public Optional<Statement> statement() {
     var latest = latest();
@@ -91,10 +91,10 @@ public final class VersionHeadlines {
   }
 
   /**
-   * Returns the latest three versions from the files of {@code --versions}. Without these, a public
-   * page uses the highest versions in use, but one organization's own fleet may be years behind.
-   * The result is empty in that case, if the files are outdated, or if fewer than four versions are
-   * known.
+   * Returns the latest three released versions in the files of {@code --versions}, or else the
+   * highest three in use. The result is empty if the files are outdated or fewer than four versions
+   * are known. With {@code --min-group 1} it is also empty without files, because an organization's
+   * own fleet may be years behind.
    */
   private List<String> latest() {
     var hasList = policy.versions() != null;
@@ -143,8 +143,8 @@ public final class VersionHeadlines {
    * if too few versions have a release date.
    */
   private @Nullable Figure medianAge() {
-    // Ages are taken from dates and not from the order of versions, because a patch of an old
-    // release line may be younger than a higher version.
+    // Ages come from release dates, because a patch of an old release line may be younger than a
+    // higher version.
     var ages = new HashMap<String, Long>();
     for (var release : versions.listed()) {
       var date = release.date();
