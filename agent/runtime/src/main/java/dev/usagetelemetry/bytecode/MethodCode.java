@@ -130,7 +130,7 @@ public final class MethodCode extends MethodVisitor {
    * Returns whether the compiler has turned this method's tail recursion into a loop.
    *
    * @param hasConstantParameters whether the language forbids assigning to parameters, as Kotlin
-   * and Scala do, so that assigning one and jumping back proves a recursive call
+   *     and Scala do, so that assigning one and jumping back proves a recursive call
    */
   boolean isTailRecursive(boolean hasConstantParameters) {
     return catchesGroovyTailCall || (hasConstantParameters && jumpsBackWithNewArguments);

@@ -32,7 +32,7 @@ public sealed interface Placement {
    *
    * @param declared the method as its author wrote it
    * @param body the method that holds its code, with the same first local variables; the same
-   * method unless Kotlin has moved the code
+   *     method unless Kotlin has moved the code
    */
   record Site(MethodCode declared, MethodCode body) {
 

@@ -52,7 +52,7 @@ final class Comparing {
    * unfiltered: {@code report.Gate} decides what may be sent.
    *
    * @throws ReadingFailed for a collection or map with over 100 or with nested elements, whose text
-   * may be larger than the server's heap
+   *     may be larger than the server's heap
    */
   static String text(Object value) {
     if (value instanceof Enum<?> constant) {

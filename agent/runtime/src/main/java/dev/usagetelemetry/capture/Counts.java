@@ -37,7 +37,7 @@ public final class Counts {
    * @param now in nanoseconds since the server's first start
    * @param endsPeriod whether a new counting period begins, because these counts go into a message
    * @param isInThisVersion tests, by a counter's name, whether the server has the counted methods.
-   * If not, the count is absent rather than zero
+   *     If not, the count is absent rather than zero
    */
   public static Counts read(
       Counters counters,

@@ -28,7 +28,7 @@ final class CustomLoaders {
    * the JVM loads.
    *
    * @return whether this call has found the first or the second loader that is neither the JDK's
-   * nor the agent's
+   *     nor the agent's
    */
   boolean add(@Nullable ClassLoader loader) {
     return loader != null && !areSeveral && isCustom(loader) && !isFirst(loader) && addNew(loader);

@@ -11,7 +11,7 @@ import java.util.List;
  * as a Spring application in Tomcat. The framework's version may differ between applications.
  *
  * @param classes only the classes that the application has loaded, since searching the whole JVM
- * for each application takes too long
+ *     for each application takes too long
  */
 public record Deployment(CapturedObjects captured, JvmClasses classes) {
 

@@ -36,7 +36,7 @@ final class PureCalls {
    *
    * @param receiver the class of the target object, or the class with the static method
    * @throws ReadingFailed if the method may have side effects, returns nothing or a resource, or
-   * gets a URL, whose comparison would look up its host
+   *     gets a URL, whose comparison would look up its host
    */
   static void require(Method method, Class<?> receiver, Object[] arguments) {
     if (!isReader(method, receiver)) {

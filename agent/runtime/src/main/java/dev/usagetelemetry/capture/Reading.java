@@ -117,7 +117,7 @@ public sealed interface Reading {
    * tokens (the words that may be sent).
    *
    * @param libraries the tokens of those items that security advisories can apply to, since the
-   * profile names their packages
+   *     profile names their packages
    */
   record Versions(List<Named> versions, Vocabulary vocabulary, Set<String> libraries)
       implements Reading {

@@ -24,7 +24,7 @@ public final class ReadingFailed extends RuntimeException {
    * Creates the exception.
    *
    * @param reason a phrase such as "took too long" that can follow a field's name; never a text of
-   * the server
+   *     the server
    */
   public ReadingFailed(String reason) {
     // Keep no cause, since a server's exception may contain names, paths and addresses.

@@ -86,7 +86,7 @@ public final class Readings {
    * Reads the current value of a report's field; null if it is absent.
    *
    * @throws ReadingFailed if it cannot be read, has the wrong type, or is a number or a version
-   * that was computed from a text and so could reveal it
+   *     that was computed from a text and so could reveal it
    */
   public @Nullable Reading read(Field field) {
     var reading = new TypedReadings(this, elements).of(field);
@@ -202,8 +202,8 @@ public final class Readings {
    * after one whose captured object is lost, as by garbage collection.
    *
    * @param canRevealText true if the value will be sent as a number or a version. It is then
-   * refused if it was computed from a text, or is from an environment variable and begins like an
-   * IP address
+   *     refused if it was computed from a text, or is from an environment variable and begins like
+   *     an IP address
    */
   @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
     for (var alternative : alternatives) {

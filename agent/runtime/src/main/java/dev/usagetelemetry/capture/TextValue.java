@@ -41,8 +41,8 @@ final class TextValue {
    * address. Booleans, enums, classes, numbers, durations and instants never do.
    *
    * @param toUtility whether the called method is static. If not, an object of a server's own class
-   * does not count, since a method such as {@code cluster.isSuspected(member)} answers from its own
-   * state
+   *     does not count, since a method such as {@code cluster.isSuspected(member)} answers from its
+   *     own state
    */
   static boolean mayContainText(Object argument, boolean toUtility) {
     return !(argument instanceof Boolean

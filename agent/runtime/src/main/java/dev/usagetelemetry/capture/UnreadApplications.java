@@ -55,7 +55,7 @@ public final class UnreadApplications {
    * may hang the calling thread.
    *
    * @param newcomers the applications that are tried for the first time; those that have already
-   * ended need no reading
+   *     ended need no reading
    * @param reader returns the values of one application; empty if it has ended
    * @return all values that this call and earlier calls have found
    * @throws ReadingFailed if an application fails, or has gone without ever being read

@@ -55,7 +55,7 @@ public final class ConsentState {
    *
    * @param process the current system properties and environment variables
    * @param copies the arguments of each copy of the agent in this JVM, including this copy; the
-   * list grows
+   *     list grows
    */
   public ConsentState(
       Settings settings, ProcessValues process, List<String> copies, Products products) {
@@ -109,7 +109,7 @@ public final class ConsentState {
    * Decides whether a product's messages may be sent now.
    *
    * @param fields the fields that would be sent; if null, an opt-in that is limited to a set of
-   * fields does not count
+   *     fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
     return decide(with(readStatements(reporting)), reporting, fields);
@@ -175,7 +175,7 @@ public final class ConsentState {
    * product's variables are not stored, since the next message may be of another product.
    *
    * @param recorded the names of the opt-out variables in the ledger entry, first the one that
-   * operators were told to use
+   *     operators were told to use
    */
   public synchronized Consent decideForRecorded(
       String profile, Collection<String> recorded, OptIn.Fields fields) {

@@ -16,12 +16,12 @@ import java.util.ArrayList;
  * @param product the product as its users call it, such as {@code Apache Kafka}
  * @param company who collects the data
  * @param isEmbedded whether the product is a framework or a container inside an application that
- * the agent cannot name
+ *     the agent cannot name
  * @param moreInformation a URL; empty if there is none
  * @param command the command of the jar that shows what is collected
  * @param optOutSetting the product's own setting that opts out too; empty if it has none
  * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
- * can be linked to the next
+ *     can be linked to the next
  * @param service the service label of the messages; empty if they have none
  * @param until the day on which the collection ends; empty if it does not end
  * @param asksForNotices whether the endpoint's response can bring notices, such as advisories
@@ -63,8 +63,8 @@ public record Identity(
    * Returns the facts for the telemetry announcement (product, company, opt-out).
    *
    * @param isStandalone whether the product's own main class has started it, so that a framework or
-   * a container is not described as part of another server; ignored for one with application
-   * configurations, such as Spring Boot
+   *     a container is not described as part of another server; ignored for one with application
+   *     configurations, such as Spring Boot
    */
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());

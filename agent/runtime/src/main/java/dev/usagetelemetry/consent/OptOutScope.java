@@ -118,7 +118,7 @@ final class OptOutScope {
    * switch and, for a library, its opt-out variables.
    *
    * @param asksConfigurations whether to read application configurations too; false once nothing is
-   * sent anyway
+   *     sent anyway
    */
   List<Statement> aboutEmbedded(
       ProfileHeader embedded,

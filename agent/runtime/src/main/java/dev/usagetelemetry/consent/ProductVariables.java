@@ -69,7 +69,7 @@ public final class ProductVariables {
    *
    * @param own the opt-out variables of the products in this process
    * @param others more opt-out variables, for which guesses such as {@code DISABLE_KAFKA_TELEMETRY}
-   * do not count
+   *     do not count
    * @param optIn the variable that opts in; empty if there is none
    */
   static ProductVariables ofMessage(Set<String> own, Set<String> others, String optIn) {
@@ -248,7 +248,7 @@ public final class ProductVariables {
    * an opt-in.
    *
    * @param names names of the product; the first usable one is taken if the opt-out variable lacks
-   * {@code TELEMETRY_OPTOUT}
+   *     {@code TELEMETRY_OPTOUT}
    */
   static String optInOf(String optOutVariable, String... names) {
     var variables = new ArrayList<String>(1);

@@ -90,9 +90,9 @@ public interface Products {
    * applications.
    *
    * @param subject the id of the library whose opt-outs are sought, or empty for those of the whole
-   * message; each subject must be read separately
+   *     message; each subject must be read separately
    * @throws ReadingFailed if a configuration cannot be read, or an application has gone before its
-   * configuration was ever read
+   *     configuration was ever read
    */
   default List<Map.Entry<String, String>> configured(
       ProfileHeader product, String subject, Predicate<String> isSought) {

@@ -108,7 +108,7 @@ final class Dormant implements ClassFileTransformer {
    * a setting, an earlier copy of the agent or an already loaded class requires it.
    *
    * @param allArguments the arguments of each copy so far, including this one. A further copy
-   * starts at once because a mistake in its arguments must keep all copies off
+   *     starts at once because a mistake in its arguments must keep all copies off
    */
   static Dormant watch(
       String arguments, Instrumentation instrumentation, List<String> allArguments) {

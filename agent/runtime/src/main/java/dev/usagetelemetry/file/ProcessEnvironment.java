@@ -15,7 +15,7 @@ import java.util.Set;
  * not be found.
  *
  * @param entries the raw {@code NAME=value} entries, each after a zero byte; empty if the system
- * does not show them
+ *     does not show them
  */
 public record ProcessEnvironment(Charset charset, Set<String> names, String entries) {
 

@@ -33,9 +33,9 @@ final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwab
    * CompletableFuture}.
    *
    * @param captured the object that the hook captured; if that is the future, its value is captured
-   * instead
+   *     instead
    * @param last the result of the previous call, or null; avoids a second callback for the same
-   * pending future and object
+   *     pending future and object
    * @return the new callback, or {@code last} if none was added
    */
   static @Nullable Completion fireWhenComplete(

@@ -128,7 +128,7 @@ public final class DispatcherBridge
    * Fires the hook with this number, on the host application's thread that has reached it.
    *
    * @param values the instrumented class, the captured value and, if the hook has a condition, the
-   * tested value
+   *     tested value
    */
   @Override
   public void accept(Integer hook, @Nullable Object[] values) {

@@ -54,7 +54,7 @@ public interface SignalReceiver {
    * Reports which hooks were placed in a class.
    *
    * @param unavailable the hooks that could not be placed, usually because the class lacks their
-   * method
+   *     method
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 

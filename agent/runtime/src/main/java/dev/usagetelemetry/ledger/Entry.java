@@ -59,7 +59,7 @@ public record Entry(
    * @param fields the name (a hash) of the message's set of fields
    * @param endpoint where the message may be sent; empty if it may not
    * @param optOuts the names of the opt-out variables, first the one that operators are told to
-   * use; a machine that sends the message later checks them
+   *     use; a machine that sends the message later checks them
    */
   public record Evidence(String consent, String fields, String endpoint, List<String> optOuts) {
     public Evidence {

@@ -52,7 +52,7 @@ public final class Ledger {
    *
    * @throws NotALedger if the file holds something else, or the host application uses it
    * @throws IOException if the write fails or the lock times out; the file then has no part of the
-   * entry
+   *     entry
    */
   public void append(Entry entry) throws IOException {
     try {

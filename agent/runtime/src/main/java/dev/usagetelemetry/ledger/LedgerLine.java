@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param number the number of the entry, from 1; 0 for a truncated or foreign line
  * @param previousHash the hash of the previous line, as the entry states it; empty for a truncated
- * or foreign line
+ *     or foreign line
  * @param text the line, with bytes that are not UTF-8 replaced
  * @param isClosed whether it has a line end, which only the last line of a file may lack
  */

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param lines how many lines there are
  * @param first the number of the first entry; more than 1 after rotation has deleted files, 0 if
- * none was found
+ *     none was found
  * @param last the hash of the last line that was followed, to compare with a hash noted elsewhere
  * @param cutShort the positions, from 1, of truncated lines; the chain continues after them
  * @param problem what is wrong; empty if nothing is

@@ -26,7 +26,7 @@ final class Slf4jLogging implements LogRoute {
    * Creates the route.
    *
    * @param prefix the package prefix of a relocated SLF4J (RocketMQ: {@code
-   * org.apache.rocketmq.logging.}); else empty
+   *     org.apache.rocketmq.logging.}); else empty
    */
   Slf4jLogging(String prefix) {
     this.prefix = prefix;

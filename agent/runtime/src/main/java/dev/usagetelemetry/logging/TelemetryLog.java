@@ -23,10 +23,10 @@ public final class TelemetryLog {
    * Creates the log of one server.
    *
    * @param standardError the process's standard error, even if the server redirects {@code
-   * System.err}
+   *     System.err}
    * @param mode when a text that is in the server's log also goes to standard error
    * @param serverReachesConsole whether the server logs to the console by default, so that an
-   * unknown output is taken for that console
+   *     unknown output is taken for that console
    */
   public TelemetryLog(
       Output server, Output standardError, ConsoleMode mode, boolean serverReachesConsole) {

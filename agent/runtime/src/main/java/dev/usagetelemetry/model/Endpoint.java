@@ -18,7 +18,7 @@ public record Endpoint(URI uri) {
    * Validates the URI.
    *
    * @throws IllegalArgumentException if it is invalid; the message does not quote the URI, which
-   * may hold a secret
+   *     may hold a secret
    */
   public Endpoint {
     uri = URI.create(uri.toASCIIString());

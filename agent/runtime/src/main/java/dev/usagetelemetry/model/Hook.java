@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param className the fully qualified name of the class that declares the method
  * @param method the method's name, {@code <init>} for a constructor
  * @param parameters the parameter part of the descriptor, {@code (Ljava/lang/String;I)}; empty to
- * match any
+ *     match any
  * @param condition what must hold for the hook to fire; null if nothing
  * @param requiredSlot the slot of a hook that must have fired before; empty if none
  * @param slot the name under which the object or the count is kept
@@ -94,7 +94,7 @@ public record Hook(
    *
    * @param argument 1 for the first, or {@link #THIS}, or {@link #RETURN}
    * @param fields the path of fields from there, such as {@code options.workers}; empty for the
-   * value itself
+   *     value itself
    */
   public record Taken(int argument, String fields) {
     public static final int THIS = 0;

@@ -9,7 +9,7 @@ import java.util.Map;
  * can be matched.
  *
  * @param key where the version is in a message, such as {@code configuration.springVersion} or
- * {@code libraries.Log4j}
+ *     {@code libraries.Log4j}
  * @param name the name for people, such as {@code Spring}
  * @param packages its package URLs
  */

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param products with {@link Mode#ALLOW}, the ids of the profiles that may send; empty for all
  * @param endpoints with {@link Mode#ALLOW}, where they may send; empty for anywhere
  * @param sections with {@link Mode#ALLOW}, the sections of a message that may be sent; empty for
- * all
+ *     all
  * @param optsIn whether the organization opts in for its operators if a product asks for consent
  * @param headers the HTTP headers for the organization's collector
  * @param serviceFrom the environment variable that holds the service's name for that collector;
- * empty if none
+ *     empty if none
  */
 public record Policy(
     Mode mode,

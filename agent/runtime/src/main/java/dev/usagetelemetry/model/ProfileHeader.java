@@ -13,10 +13,10 @@ import java.util.Optional;
  * @param company who collects the data
  * @param moreInformation the URL of a page for people
  * @param optOutVariable the environment variable that opts out, if the one made from the id would
- * collide with a variable of the product
+ *     collide with a variable of the product
  * @param optOutSetting the product's own setting that opts out, in words
  * @param isOptOutForWholeJvm whether that setting also stops the messages of a product that embeds
- * this one
+ *     this one
  * @param hasConfiguration whether the profile captures the configuration of applications
  * @param ids how long the ids in its messages can last
  * @param rank decides which profile reports if several recognize one JVM

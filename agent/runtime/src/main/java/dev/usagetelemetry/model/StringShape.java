@@ -88,7 +88,7 @@ public enum StringShape {
    * Returns the text if it has this format.
    *
    * @throws IllegalArgumentException if not; its message does not quote the text, which may be
-   * private
+   *     private
    */
   public String require(String text) {
     if (!fits(text)) {

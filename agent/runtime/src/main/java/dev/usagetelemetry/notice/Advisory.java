@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id such as {@code CVE-2025-24813}; empty if it has no id of a known shape
  * @param packages untrusted package URLs from the endpoint, which only {@link PackageNames} may
- * show
+ *     show
  */
 public record Advisory(String id, Severity severity, List<Range> ranges, List<String> packages) {
 

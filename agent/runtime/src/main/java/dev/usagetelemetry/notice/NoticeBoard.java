@@ -44,9 +44,9 @@ public final class NoticeBoard {
    * A running version, with what the endpoint has said about it.
    *
    * @param needsDates whether unknown support is logged as "not checked"; false for a library whose
-   * makers publish no support dates
+   *     makers publish no support dates
    * @param hasUncheckedLibraries true for a component that has libraries whose versions no message
-   * reports
+   *     reports
    */
   private record Assessment(
       RunningVersion running,
@@ -77,7 +77,7 @@ public final class NoticeBoard {
    *
    * @param product the product's name for people
    * @param supportEnds the first day without support, as the vendor has built it into the jar; null
-   * if there is none
+   *     if there is none
    */
   public NoticeBoard(String product, @Nullable LocalDate supportEnds, Clock clock) {
     this.product = product;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isComplete false if there are more advisories or affected versions than these
  * @param unclear the versions whose advisories are incomplete even if {@code isComplete}
  * @param components the notices about the libraries inside the product, by profile id or library
- * key; the keys are never shown
+ *     key; the keys are never shown
  */
 public record Notices(
     List<Line> lines,

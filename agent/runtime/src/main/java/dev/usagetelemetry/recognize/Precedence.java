@@ -62,7 +62,7 @@ public final class Precedence {
    *
    * @param servers the servers by profile id; the map grows
    * @param brandedFor in a vendor's jar, the ids of the only profiles that may report; empty for
-   * all
+   *     all
    * @param countsUnknownServers whether a server without a profile may report
    */
   public Precedence(

@@ -68,7 +68,7 @@ public final class Profiles {
    * Reads the index of the built-in profiles' hooks, and the operator's profiles.
    *
    * @param named a further profile, generated for a server that only the setting {@code product}
-   * names
+   *     names
    * @param version the version to report for a product that states none itself
    */
   public static Profiles read(List<File> given, Optional<Profile> named, Optional<String> version)

@@ -34,7 +34,7 @@ final class StartMethods {
    * signal its start.
    *
    * @param isAlone true if no known server reports in this JVM. Only then is a missing class
-   * evidence, and otherwise only a loaded class without the method
+   *     evidence, and otherwise only a loaded class without the method
    */
   boolean areMissing(boolean isAlone, String mainClass) {
     var hasLoadedCode = server != null && server.hasLoadedCode();

@@ -89,7 +89,7 @@ public final class Tools {
    * IDE.
    *
    * @param command the launcher's command: a class, {@code MODULE/CLASS} or a jar, then the
-   * arguments
+   *     arguments
    */
   public static boolean isTool(String command) {
     var jar = command.indexOf(".jar");

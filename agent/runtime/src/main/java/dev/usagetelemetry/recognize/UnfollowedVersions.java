@@ -33,7 +33,7 @@ public final class UnfollowedVersions {
    * detects a start.
    *
    * @param reporting the server that reports, or null. If its rank is {@code PRODUCT}, the result
-   * is empty, since other products are its libraries
+   *     is empty, since other products are its libraries
    */
   public List<String> beside(@Nullable ProfileHeader reporting) throws IOException {
     var rank = reporting == null ? Rank.UNKNOWN : reporting.rank();

@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes values less exact, so that many servers send the same values (contributing/decisions/0011).
+ *
  * <ul>
- * <li>Numbers are rounded down to 0, 1, 2, 5, 10, 20 and so on, or to -1, -2, -5, -10.
- * <li>Processors, memory and disk are rounded down to a power of four, and capped at 16 processors,
- * 16 GiB and 64 GiB.
- * <li>Uptime is rounded down to the hour, and the counting period to the nearest hour.
- * <li>A version keeps its first three numbers. If it is no release, it gets {@code +build}: a fix
- * in 3.8.0 may be missing in 3.8.0-RC1. The build tag and tallies of versions get no suffix, since
- * they are not matched against advisories.
+ *   <li>Numbers are rounded down to 0, 1, 2, 5, 10, 20 and so on, or to -1, -2, -5, -10.
+ *   <li>Processors, memory and disk are rounded down to a power of four, and capped at 16
+ *       processors, 16 GiB and 64 GiB.
+ *   <li>Uptime is rounded down to the hour, and the counting period to the nearest hour.
+ *   <li>A version keeps its first three numbers. If it is no release, it gets {@code +build}: a fix
+ *       in 3.8.0 may be missing in 3.8.0-RC1. The build tag and tallies of versions get no suffix,
+ *       since they are not matched against advisories.
  * </ul>
  */
 final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart>> {

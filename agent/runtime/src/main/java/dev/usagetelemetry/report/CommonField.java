@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param key the key with its section, such as {@code environment.coreCount}
  * @param upTo the least exact precision at which the field is still sent. Coarser messages omit a
- * field that makes too many servers stand out ({@code FleetPrivacyTest})
+ *     field that makes too many servers stand out ({@code FleetPrivacyTest})
  */
 public record CommonField(String key, FieldType type, Precision upTo) {
 

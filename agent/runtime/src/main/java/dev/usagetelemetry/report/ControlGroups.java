@@ -49,7 +49,8 @@ final class ControlGroups {
     try {
       return CONTAINER_LOOKALIKE.matcher(list()).find();
     } catch (IOException unreadable) {
-      return false; // The OSHI library cannot read the groups either, so no name can have misled it.
+      return false; // The OSHI library cannot read the groups either, so no name can have misled
+      // it.
     }
   }
 

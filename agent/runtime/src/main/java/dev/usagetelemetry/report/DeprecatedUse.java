@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A deprecated feature that a server was found to use. All its texts come from the profile.
  *
  * @param feature the field's key, followed by a value if only that value is deprecated, as in
- * {@code connectors.Apr}
+ *     {@code connectors.Apr}
  * @param about what the field means
  */
 public record DeprecatedUse(String feature, String about, Deprecation deprecation) {

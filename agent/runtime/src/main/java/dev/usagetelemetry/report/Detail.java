@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param ids how long its hashed ids stay the same
  * @param rotation any text, or empty; changing it changes all hashed ids
  * @param hasReceipt whether each message has its own random id, so that somebody can ask to delete
- * it
+ *     it
  */
 public record Detail(Precision precision, Ids ids, String rotation, boolean hasReceipt) {
 

@@ -22,7 +22,7 @@ final class LostFields {
    * collected, except those returned before.
    *
    * @param needsGoneObject tests whether a field, under its top-level key, depends on such an
-   * object
+   *     object
    */
   List<String> newIn(
       Map<String, Profile.Entry> entries,

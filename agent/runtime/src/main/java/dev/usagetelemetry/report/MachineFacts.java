@@ -33,7 +33,7 @@ final class MachineFacts {
    * those that are unknown.
    *
    * @param dataDirectories the directories whose volumes are measured; null for the working
-   * directory
+   *     directory
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {
     return near(dataDirectories, asked, System.getenv(), Path.of("/"));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The message that is logged and sent, in the format of EventStoreDB's telemetry.
  *
  * @param parts the values by key. EventStoreDB's keys come first, in its order, and the others in
- * the order given. An empty section or list of members is dropped as absent, but an empty tally
- * stays
+ *     the order given. An empty section or list of members is dropped as absent, but an empty tally
+ *     stays
  */
 public record Message(Map<String, MessagePart> parts) {
 

@@ -143,7 +143,7 @@ final class Oshi {
    * A physical processor core.
    *
    * @param threads the logical processors that share the core. They identify it, since core ids are
-   * not unique within a socket
+   *     not unique within a socket
    */
   record Core(String socket, String threads) {}
 

@@ -15,16 +15,17 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Turns a server's ids into pseudonyms: the HMAC-SHA-256 of the current period and the id, as a
  * UUID of version 8 (RFC 9562) with up to 122 bits of the hash.
+ *
  * <ul>
- * <li>The hash has a secret key, since ids such as "1" or a host name are guessable.
- * <li>The key is the cluster's own random id, so that its nodes agree on pseudonyms and two
- * clusters share none. Without such an id, it is random and lasts for the process.
- * <li>Periods last 90 days, so that nobody can follow an installation for years. They count from
- * 1970 in UTC, so that all nodes change at once.
- * <li>The operator's rotation text is hashed too, after its length, so that changing it gives new
- * ids at once.
- * <li>The period comes first, with a fixed length, so that no crafted id collides with one from
- * another period.
+ *   <li>The hash has a secret key, since ids such as "1" or a host name are guessable.
+ *   <li>The key is the cluster's own random id, so that its nodes agree on pseudonyms and two
+ *       clusters share none. Without such an id, it is random and lasts for the process.
+ *   <li>Periods last 90 days, so that nobody can follow an installation for years. They count from
+ *       1970 in UTC, so that all nodes change at once.
+ *   <li>The operator's rotation text is hashed too, after its length, so that changing it gives new
+ *       ids at once.
+ *   <li>The period comes first, with a fixed length, so that no crafted id collides with one from
+ *       another period.
  * </ul>
  */
 public final class Pseudonyms {

@@ -14,11 +14,11 @@ import java.util.function.Predicate;
  * @param message the part that may be sent
  * @param withheld the part that is only logged, for lack of consent; usually empty
  * @param leftOut why parts and fields could not be read or were cut, by keys such as {@code queues}
- * or {@code configuration.maxThreads}
+ *     or {@code configuration.maxThreads}
  * @param absent why other fields have no value; filled only for a preview
  * @param deprecated the deprecated features that are first found in use now; for the log only
  * @param lost the fields that are first missing now because the server's object was garbage
- * collected
+ *     collected
  */
 public record Report(
     Message message,

@@ -120,7 +120,7 @@ public final class Reporter {
    * One deployed copy of another product that runs inside the server, such as a servlet container.
    *
    * @param addsSections whether the product adds its own sections to the message, besides its
-   * version
+   *     version
    */
   public record Embedded(Profile profile, Readings readings, boolean addsSections) {
 

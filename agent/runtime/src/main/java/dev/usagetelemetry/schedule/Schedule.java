@@ -7,7 +7,7 @@ import java.time.Duration;
  * Times count from the start, so they do not drift, and missed messages are not made up for.
  *
  * @param shift added once, before the second message, so that nodes that restarted together stop
- * reporting together
+ *     reporting together
  */
 public record Schedule(Duration first, Duration interval, Duration shift) {
 
@@ -35,7 +35,7 @@ public record Schedule(Duration first, Duration interval, Duration shift) {
    * vendor who tests with an early first message sees a deprecation soon.
    *
    * @param last the time of the last check or message; like the result, in nanoseconds since the
-   * server's start
+   *     server's start
    */
   long nextDeprecationCheckAfter(long last) {
     var pause = Math.max(MIN_CHECK_INTERVAL_NANOS, Math.max(first.toNanos(), last / 4));

@@ -96,7 +96,7 @@ public final class LateSettings {
    * earlier.
    *
    * @return whether it sets {@code privacy}, {@code precision}, {@code ids} or {@code until}, and
-   * its value is now in effect
+   *     its value is now in effect
    * @throws BadSetting if one of these has an invalid value
    */
   private boolean restrict(Statement late) throws BadSetting {
@@ -123,7 +123,7 @@ public final class LateSettings {
    * has started.
    *
    * @param needsUnknownServers whether this process reports only because {@code unknown-servers} is
-   * on
+   *     on
    */
   public List<Statement> optOuts(boolean needsUnknownServers) {
     var all = new ArrayList<>(optOuts);

@@ -110,7 +110,7 @@ public final class Statements {
    * statement is null.
    *
    * @param allowed a list, since for an array the verifier would load the enum even if the call is
-   * never made
+   *     never made
    */
   static <E extends Enum<E>> E oneOf(@Nullable Statement statement, List<E> allowed)
       throws BadSetting {

@@ -45,12 +45,12 @@ public final class Start
    * Starts the agent.
    *
    * @param fromPremain five values: the transformer that is registered with the JVM; the agent's
-   * arguments, or null; the growing list of the arguments of every copy of the agent in this JVM;
-   * the agent's system properties, as they were in premain; the growing list of the arguments of
-   * the copies that were attached at run time
+   *     arguments, or null; the growing list of the arguments of every copy of the agent in this
+   *     JVM; the agent's system properties, as they were in premain; the growing list of the
+   *     arguments of the copies that were attached at run time
    * @return the transformer that instruments servers; empty if the agent stays off. If the agent
-   * has arguments and a setting is invalid, a transformer that only blocks other copies of the
-   * agent
+   *     has arguments and a setting is invalid, a transformer that only blocks other copies of the
+   *     agent
    */
   @Override
   public Optional<AwakeAgent> apply(Instrumentation instrumentation, Object[] fromPremain) {

@@ -23,7 +23,7 @@ final class OtlpRecord {
    * Writes an OTLP request with one log record, whose service name is the profile's id.
    *
    * @param key the idempotency key. It goes into the record, so that a receiver can detect a
-   * repeated attempt even if a relay drops the HTTP header fields
+   *     repeated attempt even if a relay drops the HTTP header fields
    */
   static void write(
       String event, String profile, UUID key, Instant time, String message, JsonGenerator out) {

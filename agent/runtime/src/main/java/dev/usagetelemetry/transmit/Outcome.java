@@ -10,7 +10,7 @@ public sealed interface Outcome {
    * The endpoint has accepted the request with a 2xx status.
    *
    * @param notices the advisories and support dates in the response; empty if it has none or none
-   * were requested
+   *     were requested
    */
   record Delivered(Optional<Notices> notices) implements Outcome {
 
@@ -23,7 +23,7 @@ public sealed interface Outcome {
    * The attempt to send has failed.
    *
    * @param retryAfterSeconds the endpoint's {@code Retry-After} plus a random delay; empty if it
-   * sent none
+   *     sent none
    * @param isFinal whether the same message should not be tried again
    */
   record Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal)

@@ -28,7 +28,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param product the id of the profile; empty in a message that is only logged
  * @param json the body, without white space
  * @param key the message's random idempotency key, so that a receiver counts a repeated attempt
- * once
+ *     once
  * @param service the service's name for a header field, or null
  */
 public record Payload(

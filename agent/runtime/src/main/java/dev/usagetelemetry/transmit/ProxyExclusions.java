@@ -59,7 +59,8 @@ final class ProxyExclusions {
     }
     String host = entry;
     int colon = entry.indexOf(':');
-    boolean hasPort = colon >= 0 && colon == entry.lastIndexOf(':'); // Several colons mean an IPv6 address.
+    boolean hasPort =
+        colon >= 0 && colon == entry.lastIndexOf(':'); // Several colons mean an IPv6 address.
     if (hasPort) {
       host = entry.substring(0, colon);
       if (!entry.substring(colon + 1).equals(Integer.toString(endpoint.port()))) {

@@ -40,8 +40,8 @@ class Tls {
    * Starts TLS on a connected socket, and verifies the peer's certificate.
    *
    * @param sendsServerName whether to use SNI for a host name with an underscore. Without SNI, a
-   * peer with several hosts shows the wrong certificate; with it, a peer written in Java refuses
-   * the connection
+   *     peer with several hosts shows the wrong certificate; with it, a peer written in Java
+   *     refuses the connection
    */
   SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName, KeyManager keys)
       throws IOException {

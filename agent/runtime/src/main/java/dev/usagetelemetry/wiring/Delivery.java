@@ -46,7 +46,7 @@ final class Delivery {
    * Makes one attempt to send the payload.
    *
    * @param reporter knows the exact versions against which advisories in the response are matched;
-   * if null, they are ignored
+   *     if null, they are ignored
    */
   Outcome send(Consent.Granted consent, Payload payload, @Nullable Reporter reporter) {
     var ready = transmission;

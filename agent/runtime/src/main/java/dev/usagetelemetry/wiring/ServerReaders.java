@@ -56,7 +56,7 @@ final class ServerReaders {
    * Returns a new reader of the server's objects.
    *
    * @param endsPeriod whether the usage counters start again at zero, as they do for a scheduled
-   * message
+   *     message
    */
   Readings readings(Profile profile, boolean endsPeriod) {
     return readings(profile, endsPeriod, server.captured(), classes);

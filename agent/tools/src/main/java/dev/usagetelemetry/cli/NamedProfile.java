@@ -51,7 +51,7 @@ public record NamedProfile(
    * subtypes of ...} into lists.
    *
    * @param versions the jars and folders of each version of the server; nothing is expanded without
-   * any
+   *     any
    */
   public static NamedProfile of(String name, Collection<List<Path>> versions) {
     var builtIn = OwnJar.text("/profiles/" + name + ".json");

@@ -49,7 +49,7 @@ final class BrandedJar {
    *
    * @param properties the vendor's settings, as a properties file
    * @param decidesWhatAServerIs whether the settings can make any JVM count as a server, so that
-   * the agent must start in every JVM
+   *     the agent must start in every JVM
    */
   BrandedJar(
       String properties,

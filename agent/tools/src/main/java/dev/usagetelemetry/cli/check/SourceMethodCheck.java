@@ -21,7 +21,7 @@ final class SourceMethodCheck {
    * would not fire exactly once for each call.
    *
    * @param alternatives the hooks of the same capture. A problem is not reported if one of them
-   * already hooks the method that would be suggested instead.
+   *     already hooks the method that would be suggested instead.
    */
   static Optional<Finding> finding(
       String where, Hook hook, List<Hook> alternatives, HookedMethods version) {

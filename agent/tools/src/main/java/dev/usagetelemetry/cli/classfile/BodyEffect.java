@@ -28,7 +28,7 @@ final class BodyEffect extends MethodVisitor {
    *
    * @param depth the number of calls
    * @param made the classes that the callers have instantiated, since changing a new object is no
-   * side effect
+   *     side effect
    */
   record Caller(int depth, Set<String> made) {
     static final Caller NONE = new Caller(0, Set.of());

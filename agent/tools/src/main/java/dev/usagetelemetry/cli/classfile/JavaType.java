@@ -6,7 +6,7 @@ import java.util.List;
  * A Java type as a class file declares it, or a pseudo-type.
  *
  * @param name a binary class name, a primitive, {@code []} for an array, {@code [*]} for several
- * values at once, or {@code ?} for an unknown type
+ *     values at once, or {@code ?} for an unknown type
  * @param arguments the type arguments, or the element type of {@code []} or {@code [*]}
  */
 public record JavaType(String name, List<JavaType> arguments) {

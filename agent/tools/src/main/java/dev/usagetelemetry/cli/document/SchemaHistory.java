@@ -127,7 +127,7 @@ public final class SchemaHistory {
    * embedded.
    *
    * @param released the fields of each earlier release, the oldest first. A subset of today's
-   * fields is skipped, because it would add nothing.
+   *     fields is skipped, because it would add nothing.
    */
   public static String ofBuiltIn(Profile profile, List<FieldSet> released) {
     var today =

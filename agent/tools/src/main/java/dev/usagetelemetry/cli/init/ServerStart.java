@@ -17,7 +17,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  * @param named the class that the user has named
  * @param starter the methods of the class that has the start method
  * @param starts the possible start methods, the most likely first; empty if a constructor starts
- * the server
+ *     the server
  * @param server the class of the server object
  * @param isReturned whether the start method returns that object
  */

@@ -48,7 +48,7 @@ public final class ListMaker {
    * Creates an expander for {@code subtypes of ...} and {@code methods with ...}.
    *
    * @param loader lazily reads the classes of each server version. A list gets the entries of all
-   * versions; without any version, nothing is expanded.
+   *     versions; without any version, nothing is expanded.
    */
   public ListMaker(Supplier<List<ClassFiles>> loader) {
     this.loader = loader;

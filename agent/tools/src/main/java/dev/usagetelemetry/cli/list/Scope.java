@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  *
  * @param subject the supertype or the annotations
  * @param within the packages (with their subpackages) and classes after {@code in}, or empty to
- * search everywhere
+ *     search everywhere
  */
 record Scope(String subject, List<String> within) {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param where a place such as {@code message.cluster.nodeId}
  * @param what a description in one line
  * @param version for {@link Severity#DIFFERS}, the server version that lacks something; otherwise
- * null
+ *     null
  */
 public record Finding(
     Severity severity,

@@ -66,7 +66,7 @@ public final class HookedMethods {
    * Checks whether the value by which a hook counts can equal a text from the profile.
    *
    * @return one element: the reason why it never can, or an empty string if it can. There is no
-   * element if the hook captures nothing in this version of the server.
+   *     element if the hook captures nothing in this version of the server.
    */
   public Stream<String> whyNeverTaken(Hook hook, String text) {
     var types = capturedTypes(hook);

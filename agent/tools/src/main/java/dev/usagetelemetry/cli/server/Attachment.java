@@ -65,7 +65,7 @@ final class Attachment {
    * Returns why the JVM forbids agents, as newer Elasticsearch does; empty if it allows them.
    *
    * @throws Command.Failed if the process cannot be reached, or is no JVM and so must not get the
-   * signal that attaching sends
+   *     signal that attaching sends
    */
   private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {

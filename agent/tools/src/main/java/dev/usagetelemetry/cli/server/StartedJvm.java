@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param change how the command has changed the settings that we gave it
  * @param mayWriteLedger false if the JVM has lost our setting {@code ledger}, or runs as another
- * user
+ *     user
  * @param hasLostProfiles whether it has lost the variable that names the user's profile
  */
 record StartedJvm(

@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
  *
  * @param all the traced calls, except {@code bind} and {@code getsockname}
  * @param agentCalls those of the agent's threads, except {@code socket}: the JDK opens one to test
- * for IPv6 when a {@code FileChannel} is first used, as by the ledger's lock
+ *     for IPv6 when a {@code FileChannel} is first used, as by the ledger's lock
  * @param contacted each {@code ADDRESS:PORT} and host name that any thread has contacted or looked
- * up, except the process's own ports
+ *     up, except the process's own ports
  */
 record SystemCallLog(List<String> all, List<String> agentCalls, Set<String> contacted) {
 

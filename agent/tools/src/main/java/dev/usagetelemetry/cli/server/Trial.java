@@ -47,7 +47,7 @@ final class Trial implements AutoCloseable {
    * Prepares to run a command, and warns if its processes might not be opted out or stopped.
    *
    * @throws Command.Failed if the program cannot be run, or is one such as {@code systemctl} that
-   * has another process start the server
+   *     has another process start the server
    */
   static Trial of(List<String> command, PrintWriter remarks) {
     var typed = new TypedCommand(command);

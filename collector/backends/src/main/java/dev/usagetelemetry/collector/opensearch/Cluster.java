@@ -63,7 +63,7 @@ public final class Cluster {
    * Posts JSON, and returns the parsed response.
    *
    * @param list a JSON pointer to an array that the response must have, to rule out a proxy's own
-   * page
+   *     page
    * @throws Refusal if a retry would not help
    */
   JsonNode post(String path, String json, String list) throws IOException, InterruptedException {

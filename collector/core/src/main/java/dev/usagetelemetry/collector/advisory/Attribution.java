@@ -44,7 +44,7 @@ final class Attribution {
    * The OSV records of all sources, assigned to their products.
    *
    * @param byProduct the records by the id of their product, component or library. An id is missing
-   * if no source covers it
+   *     if no source covers it
    * @param empty the sources without any record
    */
   record Result(Map<String, ProductRecords> byProduct, List<AsOf> ages, Set<Path> empty) {}

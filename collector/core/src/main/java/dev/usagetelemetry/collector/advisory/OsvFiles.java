@@ -70,7 +70,7 @@ final class OsvFiles {
    * The OSV records read from one source.
    *
    * @param written the latest modification day of its files; null for an empty folder, which may be
-   * a failed download and so does not mean "no advisories"
+   *     a failed download and so does not mean "no advisories"
    * @param downloads the date of each zip and each API response
    * @param isWhole false if a file that may hold records could not be read
    */

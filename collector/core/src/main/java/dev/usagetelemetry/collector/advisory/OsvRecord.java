@@ -62,7 +62,7 @@ record OsvRecord(
    *
    * @param unclear the versions that may be affected too
    * @param firstListed the oldest explicitly listed release; null, like {@code lastListed}, if none
-   * is listed
+   *     is listed
    */
   record Affected(
       OsvPackage of,

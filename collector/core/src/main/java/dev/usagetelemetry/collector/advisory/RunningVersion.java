@@ -6,7 +6,7 @@ import dev.usagetelemetry.version.PlacedVersion;
  * A product, component or library on a server.
  *
  * @param version empty if the message has none, in which case the server may not have this software
- * at all
+ *     at all
  */
 public record RunningVersion(String id, String version) {
 

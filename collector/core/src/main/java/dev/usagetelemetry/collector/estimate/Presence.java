@@ -59,7 +59,7 @@ final class Presence {
    *
    * @param seen all that reported
    * @param started those started after the ids changed that first reported after the day of the
-   * change; 0 if the span does not begin with that day
+   *     change; 0 if the span does not begin with that day
    * @param startedAtOnce those started after the ids changed that reported on that very day
    * @param gone those that left before the ids changed again; 0 if the span ends earlier
    */

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param made the day on which the figures were computed
  * @param fleet a table of all products side by side; null if small groups are hidden or no product
- * is active
+ *     is active
  * @param products the products that have, or once had, enough installations to be shown
  * @param inventory the figures of all products together; null if no product is active
  * @param notes sentences about missing data
@@ -61,18 +61,18 @@ public record Figures(
    * The figures of one product.
    *
    * @param day the last finished day with messages; with {@code --min-group 1}, today if there is
-   * no other
+   *     no other
    * @param nodes the nodes that reported on that day; null if they belong to too few installations
    * @param tests the rounded number of short-lived nodes; 0 if they are too few or are not counted
-   * separately
+   *     separately
    * @param changes sentences about recent changes
    * @param crosses the tables of one field by another, for {@code --cross}
    * @param versions the versions in the charts over time, the newest first, which sets their order
-   * and colors
+   *     and colors
    * @param sections the heading of each section of a message, by its key
    * @param deprecations the deprecated features, the most used first
    * @param exposure who has known vulnerabilities; null if no advisories were given or too few
-   * installations are active
+   *     installations are active
    * @param today the unfinished day, if the figures include it besides a finished day
    * @param statements the risks for the top of the page, including those that nobody has
    */

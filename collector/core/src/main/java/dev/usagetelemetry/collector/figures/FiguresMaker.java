@@ -43,7 +43,7 @@ public final class FiguresMaker {
    * Computes the figures from each product's Parquet files.
    *
    * @param today the unfinished day, which a public page leaves out, because two pages of that day
-   * could differ by a single node
+   *     could differ by a single node
    */
   public Figures make(Map<String, List<Path>> files, LocalDate today) throws SQLException {
     var made = new ArrayList<ProductMaker.Made>();

@@ -36,7 +36,7 @@ public final class NodeKey {
    *
    * @param text the message as it is stored
    * @param attempts a key that the sender repeats in each retry, so that retries get the same UUID;
-   * or null
+   *     or null
    */
   public static UUID of(Product product, JsonNode message, String text, @Nullable String attempts) {
     var id = product.hasNodes() ? message.path("cluster").path("nodeId").asString("") : "";

@@ -26,10 +26,10 @@ record Batch(List<StoredMessage> messages, Reply reply) {
    * not fix it.
    *
    * @param held accounts for the decompressed body, which takes about as much memory as the parsed
-   * messages
+   *     messages
    * @param leftOut receives each refusal of a message that is not thrown
    * @throws RefusedRequest if the request is unreadable, is past a limit, or has only invalid
-   * messages
+   *     messages
    */
   static Batch read(
       Post post,

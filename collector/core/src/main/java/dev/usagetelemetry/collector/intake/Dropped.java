@@ -4,7 +4,7 @@ package dev.usagetelemetry.collector.intake;
  * A value that was removed from a message, because no schema allows it.
  *
  * @param field the dotted path of the field, or of the map that held the value. For an unknown
- * field, it is untrusted text from the sender
+ *     field, it is untrusted text from the sender
  */
 record Dropped(Reason reason, String field) {
   /** Why the value was dropped. */

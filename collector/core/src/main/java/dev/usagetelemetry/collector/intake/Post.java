@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param product the product id in the path
  * @param isAtLogsPath whether the path ends with {@code /v1/logs}, as with OpenTelemetry's
- * exporters
+ *     exporters
  * @param named the product id in the header
  * @param encoding the {@code Content-Encoding}
  * @param type the {@code Content-Type}

@@ -45,9 +45,9 @@ final class ProductFinder {
    *
    * @param inPath the product id in the URL, or an empty string
    * @param inHeader the product id in the header, or an empty string, as from agents up to
-   * 1.0.0-rc.2
+   *     1.0.0-rc.2
    * @throws RefusedRequest if no product is found, or if the path decides the product and the
-   * message belongs to another
+   *     message belongs to another
    */
   Product find(String inPath, String inHeader, Delivery delivery) throws RefusedRequest {
     // The product in an envelope wins over the path, because earlier releases accepted an envelope

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * first.
  *
  * @param isStale whether the downloaded advisories or support dates are out of date, so that good
- * news is not shown in green
+ *     news is not shown in green
  */
 record Attention(
     ProductFigures product,

@@ -20,7 +20,7 @@ record ServicesCsvData(List<Stack> stacks, List<Row> rows) {
    * The CSV cells about one combination of versions.
    *
    * @param checked names the software that was checked against advisories; empty if no advisory was
-   * found
+   *     found
    */
   record Stack(
       String product,

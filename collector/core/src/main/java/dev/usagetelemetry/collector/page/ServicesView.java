@@ -22,7 +22,7 @@ record ServicesView(
    *
    * @param unchecked the label for the number of services that could not be checked
    * @param isStale whether the downloaded data is out of date, in which case good news is not shown
-   * in green
+   *     in green
    */
   record Top(
       String id, Services.RiskCounts answer, String words, String unchecked, boolean isStale) {

@@ -37,7 +37,7 @@ final class Cohorts {
    * @param isLinked whether ids identify the members across days
    * @param looksShortLived whether they were seen only once, in their first day of uptime
    * @param interval the day of their last report, or for long-lived members with ids the first day
-   * of that 90-day id period
+   *     of that 90-day id period
    */
   record Cohort(boolean isLinked, boolean looksShortLived, LocalDate interval, long kind) {}
 
@@ -46,7 +46,7 @@ final class Cohorts {
    * size).
    *
    * @param inSecondDay those that no id identifies across days and that had been up for one to two
-   * days
+   *     days
    * @param absent those whose last report is older than the day before all ids last changed
    */
   record Size(Cohort cohort, long all, long inSecondDay, long absent) {}
@@ -58,7 +58,7 @@ final class Cohorts {
    * @param lasting the active members that are not short-lived
    * @param counted the active members
    * @param listed the members that are checked for risks, including short-lived ones that are not
-   * active
+   *     active
    */
   record Quota(Cohort cohort, long lasting, long counted, long listed) {}
 
@@ -247,7 +247,7 @@ final class Cohorts {
    * are missing.
    *
    * @param available installations that are used first to replace missing ones of the same versions
-   * and size
+   *     and size
    */
   private static TopUp topUp(Week week, LocalDate latest, KindCounts available) {
     var busiest = week.busiestUntil(latest);

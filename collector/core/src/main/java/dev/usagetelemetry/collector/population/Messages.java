@@ -21,25 +21,28 @@ import org.jspecify.annotations.Nullable;
  * A view of a product's messages that assigns each to its installation. A message is
  * <em>linked</em> if ids that survive a restart identify its installation. The view adds these
  * columns:
+ *
  * <ul>
- * <li>{@code _linked}: if false, nothing connects the message with another day.
- * <li>{@code _installation}: a number for the installation, valid until the ids change. An unlinked
- * message has its own.
- * <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at least
- * and at most: 1 for a linked cluster, and 1/3 for an unlinked node of a cluster of three.
- * <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a lower
- * bound of their installations.
- * <li>{@code _slot}: one of {@link #SLOTS} buckets for a linked cluster, or NULL. The number of
- * distinct slots plus the shares of nodes without a slot is a cheap lower bound too, which is exact
- * up to that many clusters.
- * <li>{@code _short_lived}: whether the installation had been up for less than a day, and was seen
- * on no other day. {@link Returners} are exempt.
- * <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
- * <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
- * <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with these
- * ids.
- * <li>{@code _began}: whether that node had been up for less than a day on its first day.
- * <li>{@code _current_day}: the last day of a linked node, or NULL if it has left its installation.
+ *   <li>{@code _linked}: if false, nothing connects the message with another day.
+ *   <li>{@code _installation}: a number for the installation, valid until the ids change. An
+ *       unlinked message has its own.
+ *   <li>{@code _weight}, {@code _max_weight}: how many installations that number represents, at
+ *       least and at most: 1 for a linked cluster, and 1/3 for an unlinked node of a cluster of
+ *       three.
+ *   <li>{@code _share}: the node's part of that weight. The sum over any nodes of one day is a
+ *       lower bound of their installations.
+ *   <li>{@code _slot}: one of {@link #SLOTS} buckets for a linked cluster, or NULL. The number of
+ *       distinct slots plus the shares of nodes without a slot is a cheap lower bound too, which is
+ *       exact up to that many clusters.
+ *   <li>{@code _short_lived}: whether the installation had been up for less than a day, and was
+ *       seen on no other day. {@link Returners} are exempt.
+ *   <li>{@code _is_coarse}: whether the agent may have rounded the message's numbers down.
+ *   <li>{@code _stated_size}: the number of nodes in the installation, if the message says so.
+ *   <li>{@code _first_day}, {@code _last_day}: when a linked node first and last reported with
+ *       these ids.
+ *   <li>{@code _began}: whether that node had been up for less than a day on its first day.
+ *   <li>{@code _current_day}: the last day of a linked node, or NULL if it has left its
+ *       installation.
  * </ul>
  */
 public final class Messages {

@@ -60,7 +60,7 @@ public final class Query {
    *
    * @param files the Parquet files with the stored messages, by product id
    * @throws IllegalArgumentException if the SQL is not a single SELECT, fails, or reads single
-   * messages without {@code --min-group 1}
+   *     messages without {@code --min-group 1}
    */
   public ResultTable answer(String sql, Map<String, List<Path>> files, LocalDate today)
       throws SQLException {

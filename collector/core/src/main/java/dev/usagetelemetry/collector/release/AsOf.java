@@ -13,7 +13,7 @@ import java.util.Optional;
  * The date up to which a source of advisories or support dates is current.
  *
  * @param isDownload false for a file that the user maintains, which never goes stale because it
- * changes only when there is news
+ *     changes only when there is news
  */
 public record AsOf(Path source, LocalDate day, boolean isDownload) {
 

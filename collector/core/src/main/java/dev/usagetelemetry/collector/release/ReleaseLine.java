@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * same numbers.
  *
  * @param numbers the common prefix, such as {@code 10.1}, or a full version that has its own end of
- * support
+ *     support
  * @param latest null if no release is known. Previews in a user's list do not count
  * @param supportEnds the first day without support
  * @param undated the support status if {@code supportEnds} is null

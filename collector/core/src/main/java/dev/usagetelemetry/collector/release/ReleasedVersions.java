@@ -50,7 +50,7 @@ public final class ReleasedVersions {
    *
    * @param versions the releases by their text
    * @param spellings the releases with longer versions, by parsed version, so that other spellings
-   * match
+   *     match
    * @param lines the release lines by their numbers
    * @param latest each line's newest release, where known
    */

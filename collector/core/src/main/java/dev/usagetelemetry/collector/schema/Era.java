@@ -58,7 +58,7 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
    * uncertain.
    *
    * @param undated the indexes of releases without a version that may be newer than those with a
-   * version
+   *     version
    * @param isComplete whether the product has had no releases other than these
    */
   static List<Era> of(List<ReleaseSchema> releases, Set<Integer> undated, boolean isComplete) {

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * @param fields the fields of all releases, starting with the newest release's in schema order
  * @param deprecations the deprecated features, including those that only earlier releases have
  * @param hasDeletedVersions whether the command {@code delete} has removed the field {@code
- * components} or a library's version field
+ *     components} or a library's version field
  */
 public record Product(
     String id,

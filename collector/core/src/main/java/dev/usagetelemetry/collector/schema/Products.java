@@ -56,7 +56,7 @@ public final class Products {
    * Returns the built-in products plus the products of these schemas.
    *
    * @param kept the data folder's copies of schemas, oldest first. They add releases, but never a
-   * product
+   *     product
    * @param deleted the deleted fields, by product id
    */
   public static Products withNamed(

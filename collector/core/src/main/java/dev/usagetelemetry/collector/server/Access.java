@@ -30,7 +30,7 @@ public record Access(
    * Reads the page's password and the senders' tokens from environment variables.
    *
    * @throws IllegalArgumentException if one is unusable, such as an empty value, a token that is
-   * not ASCII, or a token that equals the password
+   *     not ASCII, or a token that equals the password
    */
   public static Access of(Map<String, String> variables, boolean isOwnFleet) {
     var password = read(variables, PASSWORD);

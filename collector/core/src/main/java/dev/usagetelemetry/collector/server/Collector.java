@@ -48,7 +48,7 @@ public final class Collector implements AutoCloseable {
    * What the server needs to receive messages.
    *
    * @param reader is called for each request, because the reader is replaced when the schemas
-   * change
+   *     change
    */
   public record Receiving(
       Supplier<MessageReader> reader, Destination store, MeterRegistry metrics) {}
@@ -67,7 +67,7 @@ public final class Collector implements AutoCloseable {
    * Starts the server.
    *
    * @param documents is called for each request, because the documents are replaced when their
-   * source files change
+   *     source files change
    * @param receiving null for a process that only serves documents
    * @throws IOException with a one-line reason, if the server cannot listen
    */

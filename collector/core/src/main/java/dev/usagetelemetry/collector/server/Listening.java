@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param port the port, or 0 for any free port
  * @param maxPerMinute the number of requests with messages allowed for each sender's address, or 0
- * for no limit
+ *     for no limit
  * @param proxies the trusted proxies, whose forwarding headers give the sender's address
  * @param keyStore the file with the TLS certificate, or null for plain HTTP. Its password is in an
- * environment variable
+ *     environment variable
  */
 public record Listening(
     String host,

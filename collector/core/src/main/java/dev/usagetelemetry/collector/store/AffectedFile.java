@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * A file that a deletion of stored data affects.
  *
  * @param messages the number of messages that are deleted or lose a field; 0 unless the kind is
- * {@link Kind#DAY}
+ *     {@link Kind#DAY}
  */
 public record AffectedFile(Path file, Kind kind, long messages) {
   public enum Kind {

@@ -116,7 +116,7 @@ public final class Archive {
    * @param today the current day, which is left out if another process is writing its file
    * @param store this process's writer, or null if this process stores no messages
    * @throws DiskFull if there is no room for a copy, because figures without that day would look
-   * complete
+   *     complete
    */
   public <T> T read(LocalDate today, @Nullable DayWriter store, Reading<T> reading)
       throws IOException, SQLException, InterruptedException {
@@ -127,7 +127,7 @@ public final class Archive {
    * Passes the stored days to {@code reading} as Parquet files.
    *
    * @param withToday false to skip the cost of converting today's DuckDB file, for figures that
-   * show only past days
+   *     show only past days
    */
   public synchronized <T> T read(
       LocalDate today, boolean withToday, @Nullable DayWriter store, Reading<T> reading)

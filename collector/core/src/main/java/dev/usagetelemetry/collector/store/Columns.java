@@ -78,7 +78,7 @@ final class Columns {
    * Returns the SQL select list that turns a parsed message into a flat row.
    *
    * @param named the column names in the day's existing Parquet file, which are reused so that old
-   * and new rows line up
+   *     and new rows line up
    */
   String select(Map<StoredColumn, String> named) {
     var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

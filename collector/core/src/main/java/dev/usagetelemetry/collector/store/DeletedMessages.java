@@ -29,8 +29,8 @@ final class DeletedMessages {
    * days, versions or receipts matches every message.
    *
    * @param beforeDay together with {@code beforePosition}, spares messages that arrived after the
-   * deletion: unless it names a receipt, it covers only messages of an earlier day or at an earlier
-   * Kafka offset
+   *     deletion: unless it names a receipt, it covers only messages of an earlier day or at an
+   *     earlier Kafka offset
    */
   private record Entry(
       List<String> product,
@@ -84,7 +84,7 @@ final class DeletedMessages {
    *
    * @param read the Kafka offsets before which the deletion applies
    * @param beforeDay a day before which it applies too, in case those offsets are unknown or
-   * incomplete
+   *     incomplete
    */
   static void add(
       DataFolder data,

@@ -103,7 +103,7 @@ final class MergedMessages {
    * connection.
    *
    * @param messages an SQL FROM item with the columns {@code node}, {@code body} and {@code place}
-   * (the order of arrival)
+   *     (the order of arrival)
    * @param older the Parquet file of the same day, if it exists
    * @param observer is called with each result for a node that needed merging
    */

@@ -67,7 +67,7 @@ public final class MessageStore implements Destination, AutoCloseable {
    * refuses messages, so that the collector can remove old days and serve its page.
    *
    * @throws SQLException if the file cannot be opened, as when another process still holds it after
-   * {@link #OPEN_TIMEOUT}
+   *     {@link #OPEN_TIMEOUT}
    */
   public static MessageStore open(DataFolder data, Clock clock)
       throws SQLException, InterruptedException {

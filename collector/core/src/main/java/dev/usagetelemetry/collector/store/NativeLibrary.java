@@ -21,7 +21,7 @@ final class NativeLibrary {
    * Loads DuckDB's native library, unless it is already loaded.
    *
    * @param fallback the folder to which {@link LibraryLoader} unpacks it if the system's temporary
-   * folder is unusable
+   *     folder is unusable
    */
   static synchronized void load(Path fallback) throws SQLException {
     if (isLoaded) {

@@ -26,7 +26,7 @@ final class OpenDayCopies {
    *
    * @param rows the number of rows of the day's DuckDB file that were copied
    * @param source a stamp of the last copied row and of the day's permanent Parquet files, which
-   * reveals that the copy is outdated
+   *     reveals that the copy is outdated
    * @param files the copy's files, by product id
    */
   private record Copy(long rows, String source, Map<String, Path> files) {}

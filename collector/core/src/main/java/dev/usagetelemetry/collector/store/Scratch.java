@@ -58,7 +58,7 @@ public final class Scratch {
    * normally in the system's temporary folder.
    *
    * @param others the parent folder to use if DuckDB's library cannot be loaded from the system's
-   * temporary folder
+   *     temporary folder
    */
   static Scratch forReader(Path others) {
     try {

@@ -150,7 +150,7 @@ public final class Breakdown {
    * @param with the nodes in the subset, by their labels before small groups were merged
    * @param without all other nodes
    * @return null if the subset has too few installations, or if rounding makes the percentage too
-   * imprecise
+   *     imprecise
    */
   public @Nullable Figure percent(Map<String, Headcount> with, Map<String, Headcount> without) {
     var whole = 0L;

@@ -76,7 +76,7 @@ public final class Grouping {
    * Returns the publishable counts for a single day.
    *
    * @param blurredBefore the group whose count was made approximate on the day before, which is
-   * preferred if that is needed again
+   *     preferred if that is needed again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
     return breakdown(rounder, hidden(rounder), blurredBefore);

@@ -14,7 +14,7 @@ import java.util.Collection;
  * @param count the group's nodes, or its installations if the figure counts installations
  * @param installations a lower bound of the installations that have a node in the group
  * @param shares another lower bound, in which a node of a three-node cluster counts as 1/3. Unlike
- * the first, it can be added across groups
+ *     the first, it can be added across groups
  */
 public record Headcount(long count, double installations, double shares) {
 

@@ -41,7 +41,7 @@ public final class RoundedSum implements Records.Aggregate {
    * down.
    *
    * @param scaled maps the SQL for a count to the SQL for the value that is added, such as that
-   * count per day
+   *     count per day
    */
   public static String partial(String count, UnaryOperator<String> scaled) {
     return "%s, highest: sum((%s)::DOUBLE), rounded: count(CASE WHEN _is_coarse AND %s > 1 THEN 1 END)"

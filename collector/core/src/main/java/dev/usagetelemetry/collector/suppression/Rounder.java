@@ -71,7 +71,7 @@ record Rounder(int minGroup) {
    * the result would be far too high.
    *
    * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
-   * is the same on all days
+   *     is the same on all days
    */
   Rounded blur(Headcount large, Headcount hidden, long mostHidden) {
     var both = large.plus(hidden);

@@ -31,7 +31,7 @@ public final class SubtractionGuard {
    * A chart that is safe to publish.
    *
    * @param installations for each group, the number of installations with a node in it, or null if
-   * that is hidden. The list is empty if the chart is published without such numbers
+   *     that is hidden. The list is empty if the chart is published without such numbers
    */
   public record Guarded(Division division, List<@Nullable Figure> installations) {}
 

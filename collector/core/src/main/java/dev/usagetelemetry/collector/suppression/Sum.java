@@ -71,7 +71,7 @@ public final class Sum implements Records.Aggregate {
    * Returns a copy of this sum with the total {@code other}.
    *
    * @param differing the number of installations that cause the change. The new total is hidden if
-   * they are too few
+   *     they are too few
    */
   Sum withTotal(double other, long differing) {
     return new Sum(isReported, reporters, differing, other, largest);

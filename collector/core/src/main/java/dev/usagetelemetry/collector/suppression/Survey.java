@@ -52,7 +52,7 @@ public final class Survey {
    * whose count is hidden is added to the unknown members, with the upper limit of its size.
    *
    * @param completeness whether the list covers all members. The sum is also incomplete if any part
-   * is
+   *     is
    */
   public static Survey sum(List<Survey> parts, Completeness completeness) {
     var yeses = shown(parts, part -> part.yes);

@@ -216,7 +216,7 @@ public final class Threshold {
    * their counts where needed to hide small groups.
    *
    * @param groups the members that have a property, the unknown ones, and those that lack it, in
-   * that order
+   *     that order
    */
   public Partition partition(List<Partition.Group> groups) {
     return Partition.of(rounder, groups);

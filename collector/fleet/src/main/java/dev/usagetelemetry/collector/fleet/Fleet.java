@@ -25,7 +25,7 @@ public final class Fleet {
    * Generates a fleet for the days from {@code first} to {@code last}, inclusive.
    *
    * @param products each product gets half of the remaining nodes, and the last gets all that
-   * remain
+   *     remain
    * @param nodes the initial number of nodes, before any installation joins
    */
   public static Fleet of(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param words the description that the page shows
  * @param rows the table's rows, each with its name in the first cell
  * @param installations for each row, the installations that have a node in it, or null if they are
- * too few; empty if none may be shown
+ *     too few; empty if none may be shown
  * @param labels the rows' names as the page shows them; empty if they equal the first cells
  */
 public record Chart(

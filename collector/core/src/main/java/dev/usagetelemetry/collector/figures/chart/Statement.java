@@ -10,9 +10,9 @@ import java.util.Optional;
  *
  * @param among the unit that is counted: "installations" or "nodes"
  * @param predicate the phrase that describes them. It has no verb, so it fits both singular and
- * plural
+ *     plural
  * @param uncounted the short-lived installations that are not counted as active, and ran risky
- * versions which no active installation runs
+ *     versions which no active installation runs
  */
 public record Statement(
     Kind kind, Survey survey, String among, String predicate, Optional<Uncounted> uncounted) {

@@ -45,7 +45,7 @@ public record Components(@Nullable String keys, @Nullable String versions) {
    * Returns two SQL columns, with the keys and the versions of a node's components and libraries.
    *
    * @param lastGap the latest unreadable day. A node that has not reported after it also gets the
-   * placeholder component {@link RunningVersion#UNREADABLE}
+   *     placeholder component {@link RunningVersion#UNREADABLE}
    */
   public static String columns(Product product, Relation nodes, Optional<LocalDate> lastGap)
       throws SQLException {

@@ -54,7 +54,7 @@ public final class FieldRows {
    *
    * @param keys the SQL columns by which the messages are grouped
    * @param aggregates maps a field's column to its SQL aggregates, each written as {@code name:
-   * expression}
+   *     expression}
    */
   public static List<Relation> grouped(
       Relation messages, String keys, UnaryOperator<String> aggregates, List<SchemaField> fields) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param versions the list of released versions; null if none was given
  * @param crossed the fields to show by version, cluster size, environment and Java version
  * @param withTests whether short-lived nodes, which may be tests, are always counted like other
- * nodes
+ *     nodes
  * @param withServices whether service labels are shown
  */
 public record PublicationPolicy(

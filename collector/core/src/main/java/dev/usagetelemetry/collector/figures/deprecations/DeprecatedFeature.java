@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param periods the last 7, 30 and 90 days, as far as they are stored
  * @param lastUse null if no stored message shows a use
  * @param uncounted the last week's short-lived users that are not counted as active; null if an
- * active installation uses the feature, or if there are none
+ *     active installation uses the feature, or if there are none
  */
 public record DeprecatedFeature(
     String feature,
@@ -48,7 +48,7 @@ public record DeprecatedFeature(
    * The users of a deprecated feature from one day until another, both included.
    *
    * @param reporting the installations or nodes whose messages have the feature's field. If they
-   * are too few, this is null, as are the numbers of users and {@code survey}
+   *     are too few, this is null, as are the numbers of users and {@code survey}
    * @param users null if they are too few, or if none was seen but data is missing
    * @param fewerThan the number that {@code users} stays below, if they are too few
    * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
@@ -104,7 +104,7 @@ public record DeprecatedFeature(
    *
    * @param shortLived the users that were up for less than a day; null if hidden or unknown
    * @param timeCounted the percentage of these days during which the nodes counted uses; null if
-   * hidden, and for a setting, whose uses are not counted
+   *     hidden, and for a setting, whose uses are not counted
    */
   public record Window(
       Reach days,

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param among the unit that is counted: "installations" or "nodes"
  * @param groups all affected installations, then these by their most severe advisory, then the
- * unaffected and the unknown ones
+ *     unaffected and the unknown ones
  * @param advisories the most severe advisories that affect enough installations to be shown
  * @param checked the names of the software that was checked against advisories
  * @param unchecked the names of the software that could not be checked on some nodes. Both lists
- * leave out a name that too few installations have
+ *     leave out a name that too few installations have
  */
 public record Exposure(
     String among,
@@ -39,7 +39,7 @@ public record Exposure(
    * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
    * @param fewerThan the number that a hidden count stays below
    * @param shortLived the short-lived installations among them; null if they are too few or {@code
-   * count} is null
+   *     count} is null
    */
   public record Group(
       AffectedStatus state,

@@ -49,7 +49,7 @@ public final class ExposureMaker {
    * A product, component or library, with the advisories that match its versions.
    *
    * @param stacks for each of its versions, the indexes of the combinations of versions that
-   * contain it
+   *     contain it
    */
   private record Part(String name, AdvisoryMatches findings, Map<String, List<Integer>> stacks) {
 
@@ -228,7 +228,7 @@ public final class ExposureMaker {
    * unknown.
    *
    * @param uncounted the vulnerable short-lived installations that the share leaves out. Without
-   * them, a share of zero gets no headline either
+   *     them, a share of zero gets no headline either
    */
   public Optional<Headline> headline(Optional<Uncounted> uncounted) {
     var words =

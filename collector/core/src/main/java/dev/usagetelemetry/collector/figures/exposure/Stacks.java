@@ -75,7 +75,7 @@ public final class Stacks {
    * Identifies the installations that run the same set of combinations of versions.
    *
    * @param shortLivedOn the only day on which they reported, if they are short-lived; otherwise
-   * null
+   *     null
    */
   private record Mix(String id, @Nullable LocalDate shortLivedOn) {}
 

@@ -32,7 +32,7 @@ public final class DayCharts {
    * Makes the bar charts.
    *
    * @param versions the same nodes by version, with which these charts must not reveal a small
-   * group
+   *     group
    */
   public DayCharts(
       ActiveInstallations active,

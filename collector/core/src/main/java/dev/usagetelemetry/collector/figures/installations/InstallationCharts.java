@@ -85,7 +85,7 @@ public final class InstallationCharts {
    * Returns a chart with one row for each span.
    *
    * @param characters how much of a span's first date names its row: 10 for a day or week, and 7
-   * for a month
+   *     for a month
    */
   private Chart chart(String id, String title, String first, List<DaySpan> spans, int characters) {
     var known = known(spans);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param day the latest finished day of any product, or today if there is none
  * @param unrecognized the nodes for which the agent has no profile. Null if none has reported,
- * which does not mean zero, because such servers are silent by default
+ *     which does not mean zero, because such servers are silent by default
  * @param versions counts a node for its product, and again for each of its components
  * @param java the nodes by Java release, the newest first
  */
@@ -64,7 +64,7 @@ public record Inventory(
    * unchecked nodes or unreadable messages could make false is null.
    *
    * @param fewerThan a number that {@code yes} stays below, if it is null because each product has
-   * too few such nodes
+   *     too few such nodes
    */
   public record RiskCounts(
       Question question,

@@ -110,10 +110,10 @@ public record Services(
    * The combined risk of the software that a service runs.
    *
    * @param advisories the number of advisories that affect it; null instead of zero if some
-   * software other than Java could not be checked
+   *     software other than Java could not be checked
    * @param worst the id of the most severe advisory
    * @param support ended if any software's support has ended; otherwise unknown if expected dates
-   * are missing
+   *     are missing
    * @param nextEnd the earliest end of support after today
    */
   public record Risk(
