@@ -136,8 +136,9 @@ final class CaptureCheck {
 
   /**
    * Marks the capture (named server object) that a hook fills as optional, if this hook or an
-   * equivalent one exists in some version of the server. A capture that the hook waits for is
-   * marked too, if an equivalent hook does not need it.
+   * equivalent one exists in some version of the server. Hooks are equivalent if they fill the same
+   * capture in the same way, or signal the same event, such as the start. A capture that the hook
+   * waits for is marked too, if an equivalent hook does not need it.
    */
   private void excuseIfReplaced(Hook hook, List<Hook> all) {
     var replacements =

@@ -95,7 +95,7 @@ public final class ServicesMaker {
   /**
    * Assesses a service by the versions that it still runs. A process reports every 24 hours, so
    * versions are dropped if the service has a report that is at least 24 hours newer, or is from a
-   * later finished day.
+   * later day before today.
    */
   private Services.Service service(String name, List<Sighting> ofService) {
     var latest = Collections.max(ofService, Comparator.comparingLong(Sighting::from));
