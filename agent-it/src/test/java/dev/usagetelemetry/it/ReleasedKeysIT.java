@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Json;
@@ -118,6 +119,27 @@ class ReleasedKeysIT {
         .contains("pkg:maven/org.rocksdb/rocksdbjni", "pkg:maven/com.example/mail-plugin");
   }
 
+  @Test
+  void a_profile_with_several_directories_and_modules_gives_the_same_values() throws Exception {
+    var folder = Built.releasedFiles().resolve("1.3.0/depot");
+    try (var receiver = new Receiver();
+        var depot =
+            new JavaCommand(directory)
+                .argument(folder.resolve("Depot.java").toString())
+                .agent(
+                    "profiles=%s,first-report=PT1S,endpoint=%s"
+                        .formatted(folder.resolve("depot.json"), receiver.url()))
+                .start()) {
+      var message = receiver.awaitAny();
+
+      assertThat(message.at("/configuration/mailVersion").asString()).isEqualTo("2.3.0");
+      assertThat(message.at("/environment/totalDiskSpace").asDouble())
+          .as("both directories are on one volume")
+          .isCloseTo((double) Files.getFileStore(directory).getTotalSpace(), withinPercentage(30));
+      assertThat(depot.isAlive()).isTrue();
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"spring-boot", "quarkus", "micronaut"})
   void a_vendors_copy_of_a_frameworks_profile_is_still_accepted(String id) throws Exception {
@@ -129,7 +151,7 @@ class ReleasedKeysIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0"})
+  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0", "1.3.0"})
   void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
       assertThat(parameters(Built.releasedFiles().resolve(release).resolve("plugin.xml")))
