@@ -97,12 +97,10 @@ class ReleasedDaysIT {
               || !(List.of("BARS", "SHARES").contains(chart.path("kind").asString())
                   || name.equals(WRONG))) {
             // Releases up to 1.2.0 left out the days since a release that have no figure.
-            var isCurve = chart.path("kind").asString().equals("CURVE");
-            assertThat(
-                    rows.valueStream()
-                        .filter(
-                            row ->
-                                !isCurve || row.valueStream().skip(1).anyMatch(JsonNode::isNumber)))
+            var lacksGaps =
+                chart.path("kind").asString().equals("CURVE")
+                    && chart.path("rows").valueStream().allMatch(ReleasedDaysIT::hasFigure);
+            assertThat(rows.valueStream().filter(row -> !lacksGaps || hasFigure(row)))
                 .as(name)
                 .containsExactlyElementsOf(chart.path("rows"));
           }
@@ -113,6 +111,10 @@ class ReleasedDaysIT {
         check(now, release, data, today);
       }
     }
+  }
+
+  private static boolean hasFigure(JsonNode row) {
+    return row.valueStream().skip(1).anyMatch(JsonNode::isNumber);
   }
 
   /** Nobody tops up the last day then, so each figure has exactly one right value. */
