@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.logging.FileHandler;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
@@ -106,9 +108,31 @@ class LogConfigurationsTest {
         configure.invoke(
             context, Files.writeString(folder.resolve("a.xml"), configuration).toUri());
         var reach = log4j.log(new Log4j2Logging()).write(TEXT);
+        drainAsyncAppenders(context);
         configure.invoke(context, silent.toUri());
         judge(reach, files, generator.isUnderstood(), seed + ": " + configuration);
       }
+    }
+  }
+
+  /**
+   * Stops Log4j's asynchronous appenders from the outermost to the innermost, which is the order of
+   * the numbers in their names. Log4j itself may stop an inner appender first, and then loses an
+   * event that is still in the queue of the outer one.
+   */
+  private static void drainAsyncAppenders(Object context) throws ReflectiveOperationException {
+    var configuration = context.getClass().getMethod("getConfiguration").invoke(context);
+    var appenders =
+        (Map<?, ?>) configuration.getClass().getMethod("getAppenders").invoke(configuration);
+    var async = new TreeMap<Integer, Object>();
+    appenders.forEach(
+        (name, appender) -> {
+          if (appender.getClass().getSimpleName().equals("AsyncAppender")) {
+            async.put(Integer.valueOf(name.toString().substring(1)), appender);
+          }
+        });
+    for (var appender : async.values()) {
+      appender.getClass().getMethod("stop").invoke(appender);
     }
   }
 
