@@ -13,6 +13,6 @@ public class Depot {
 
   public static void main(String[] args) throws Exception {
     new Depot().open();
-    Thread.sleep(60_000);
+    System.in.read();
   }
 }
