@@ -95,6 +95,31 @@ class VerifyIT {
     assertThat(result.err()).contains("the agent recognized no server within ");
   }
 
+  @Test
+  void suggests_more_time_if_the_first_message_of_a_started_server_is_late() throws Exception {
+    var options =
+        Files.writeString(directory.resolve("options"), "-Dusage.telemetry.first-report=PT1H");
+    var result =
+        new JavaCommand(directory)
+            .jar(
+                Built.agent(),
+                "verify",
+                "--seconds=6",
+                "--",
+                Built.jdk().resolve("bin/java").toString(),
+                "@" + options,
+                "-jar",
+                Built.jar("event-store.jar").toString(),
+                "--db=" + directory.resolve("db"))
+            .variable("USAGE_TELEMETRY_PROFILES", EventStore.profile().toString())
+            .variable("PATH", directory.toString())
+            .run();
+    assertThat(result.exit()).isEqualTo(1);
+    assertThat(result.err())
+        .contains("has started a server, but the time ran out before its first message")
+        .contains("Allow more time with --seconds.");
+  }
+
   /** A command of a jar that starts the event store itself. */
   private JavaCommand eventStore(Path jar, String command, String option) {
     return new JavaCommand(directory)

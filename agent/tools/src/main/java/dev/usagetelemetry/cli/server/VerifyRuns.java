@@ -92,7 +92,7 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
     }
     var unseen = "the agent recognized no server within " + waited.toSeconds() + " s";
     return process.isAlive()
-        ? failed(unseen, "")
+        ? failed(unseen, "\nIf the server needs longer to start, allow more time with --seconds.")
         : failed(
             unseen + ", and the command ended" + process.describeFailure(),
             Hints.ofEarlyEnd(trial.command(), folder.resolve("with").resolve("err.txt"))

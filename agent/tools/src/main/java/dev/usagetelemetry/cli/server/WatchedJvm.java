@@ -119,6 +119,12 @@ final class WatchedJvm {
       return cause(
           "lacks your profile, since the command removes " + StartedJvm.PROFILES,
           "Name the profile where the script attaches the agent: -javaagent:JAR=profiles=FILE");
+    } else if (needsLedger && seen.change() == StartedJvm.Change.NONE && isIn(AgentState.STARTED)) {
+      // From outside, a late message looks the same as a setting in a file that we cannot see.
+      return cause(
+          "has started a server, but the time ran out before its first message",
+          "Allow more time with --seconds. If that does not help, look for a file that sets ledger"
+              + " or first-report.");
     } else if (needsLedger && (!seen.mayWriteLedger() || isIn(AgentState.STARTED))) {
       return cause(
           "writes no message into the ledger of this run" + since,
