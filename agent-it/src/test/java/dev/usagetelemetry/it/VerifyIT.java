@@ -97,6 +97,7 @@ class VerifyIT {
 
   @Test
   void suggests_more_time_if_the_first_message_of_a_started_server_is_late() throws Exception {
+    // verify cannot see a setting in a VM options file, so the server only looks slow.
     var options =
         Files.writeString(directory.resolve("options"), "-Dusage.telemetry.first-report=PT1H");
     var result =
@@ -107,7 +108,7 @@ class VerifyIT {
                 "--seconds=6",
                 "--",
                 Built.jdk().resolve("bin/java").toString(),
-                "@" + options,
+                "-XX:VMOptionsFile=" + options,
                 "-jar",
                 Built.jar("event-store.jar").toString(),
                 "--db=" + directory.resolve("db"))
