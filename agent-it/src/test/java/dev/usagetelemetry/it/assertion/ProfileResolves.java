@@ -44,7 +44,9 @@ public final class ProfileResolves {
    */
   public static JsonNode assertResolves(String profile, Map<String, Path> versions)
       throws IOException {
-    var folder = Built.target().resolve("checks").resolve(profile);
+    // A new folder, since check would also compare the versions that an earlier run left behind.
+    var checks = Files.createDirectories(Built.target().resolve("checks"));
+    var folder = Files.createTempDirectory(checks, profile);
     for (var version : versions.entrySet()) {
       link(folder.resolve(version.getKey()), version.getValue());
     }
@@ -55,7 +57,6 @@ public final class ProfileResolves {
   private static void link(Path version, Path files) throws IOException {
     var link = Files.isDirectory(files) ? version : version.resolve(files.getFileName());
     Files.createDirectories(link.getParent());
-    Files.deleteIfExists(link);
     Files.createSymbolicLink(link, files);
   }
 
