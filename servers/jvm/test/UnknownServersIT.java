@@ -20,6 +20,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,7 @@ class UnknownServersIT {
   private record Running(JavaProcess process, Receiver receiver) {}
 
   private final Map<String, Running> running = new HashMap<>();
+  private final Map<String, Duration> startupTimes = new HashMap<>();
   private final List<JavaCommand> labeled = new ArrayList<>();
   private Path directory;
   private String classes;
@@ -125,9 +128,11 @@ class UnknownServersIT {
     if (labeled.contains(command)) {
       LabelingPolicy.apply(command, receiver, directory);
     }
+    var begin = System.nanoTime();
     var process = command.agent(QuickSettings.reportingTo(receiver)).start();
     running.put(name, new Running(process, receiver));
     process.awaitOnConsole("It runs");
+    startupTimes.put(name, Duration.ofNanos(System.nanoTime() - begin));
   }
 
   @ParameterizedTest
@@ -159,7 +164,11 @@ class UnknownServersIT {
     var jvm = running.get(name);
     var message = jvm.receiver().awaitAny();
 
-    assertThat(message.at("/uptime").asString()).isBetween("00:01:00", "00:01:59");
+    // The minute counts from the JVM's start, but the uptime from the opening of a port, if any.
+    var beforeThePort = name.endsWith("a port") ? startupTimes.get(name) : Duration.ZERO;
+    var minute = LocalTime.parse("00:01:00");
+    assertThat(LocalTime.parse(message.at("/uptime").asString()))
+        .isBetween(minute.minus(beforeThePort), LocalTime.parse("00:01:59"));
     assertThat(jvm.receiver().headerFields()).contains("usage-telemetry-service: shop");
     assertThat(OurLines.disclosures(jvm.process().console())).isEqualTo(1);
     assertThat(OurLines.complaints(jvm.process().console())).isEmpty();
