@@ -16,13 +16,17 @@ public final class RocketMqClient {
 
   private static final Map<String, DefaultMQPushConsumer> CONSUMERS = new HashMap<>();
 
+  /** The client's default of three seconds is too short for a new server on a busy machine. */
+  private static final int TIMEOUT_MILLIS = 20_000;
+
   private RocketMqClient() {}
 
   public static void main(String[] addresses) throws Exception {
     var producer = new DefaultMQProducer("PLANTED-producers");
     producer.setNamesrvAddr(addresses[0]);
+    producer.setMqClientApiTimeout(TIMEOUT_MILLIS);
     producer.start();
-    var admin = new DefaultMQAdminExt();
+    var admin = new DefaultMQAdminExt(TIMEOUT_MILLIS);
     admin.setNamesrvAddr(addresses[0]);
     admin.start();
     Commands.serve(line -> run(line.split(" "), producer, admin, addresses));
@@ -32,10 +36,11 @@ public final class RocketMqClient {
       String[] words, DefaultMQProducer producer, DefaultMQAdminExt admin, String[] addresses)
       throws Exception {
     switch (words[0]) {
-      case "send" -> producer.send(new Message(words[1], new byte[1]), 20_000);
+      case "send" -> producer.send(new Message(words[1], new byte[1]), TIMEOUT_MILLIS);
       case "subscribe" -> {
         var consumer = new DefaultMQPushConsumer(words[2]);
         consumer.setNamesrvAddr(addresses[0]);
+        consumer.setMqClientApiTimeout(TIMEOUT_MILLIS);
         consumer.subscribe(words[1], "*");
         MessageListenerConcurrently accept =
             (messages, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
