@@ -217,6 +217,51 @@ class PreviewIT {
     assertThat(directory.toFile().list()).noneMatch(PreviewIT::isPreviewFile);
   }
 
+  /** The server is still being read when {@code preview} first asks its JVM, after ten seconds. */
+  @Test
+  void shows_the_counts_of_the_start_although_the_first_message_is_late() throws Exception {
+    var source =
+        Files.writeString(
+            Files.createDirectory(directory.resolve("example")).resolve("Slow.java"),
+            """
+            package example;
+            public class Slow {
+              static final Slow SERVER = new Slow();
+              int readings;
+              public static void main(String[] args) throws Exception {
+                SERVER.recover();
+                SERVER.start();
+                Thread.sleep(600_000);
+              }
+              void recover() {}
+              void start() {}
+              public int size() throws Exception {
+                Thread.sleep(readings++ == 0 ? 12_000 : 0);
+                return 7;
+              }
+            }
+            """);
+    var profile =
+        Files.writeString(
+            directory.resolve("slow.json"),
+            """
+            { "id": "slow", "product": "Slow", "slow": ["store"],
+              "capture": {
+                "server": { "on": "exit of example.Slow.start()", "means": "started" },
+                "recoveries": { "on": "entry of example.Slow.recover()", "keep": "count" } },
+              "message": {
+                "recoveries": { "count": "recoveries" },
+                "store": { "size": { "number": "server.size()" } } } }
+            """);
+    var server =
+        new JavaCommand(directory).program(Built.jdk().resolve("bin/java"), source.toString());
+
+    var preview =
+        underPreview(server).variable("USAGE_TELEMETRY_PROFILES", profile.toString()).succeed();
+
+    assertThat(Receiver.parse(preview.out()).at("/recoveries").asInt()).as(preview.out()).isOne();
+  }
+
   @Test
   void names_the_fields_that_its_message_lacks_although_the_server_keeps_changing()
       throws Exception {

@@ -99,6 +99,10 @@ final class ServerSearch {
     return jvms.values().stream().anyMatch(jvm -> jvm.seen().couldSend());
   }
 
+  boolean mayWriteLedger() {
+    return running().stream().anyMatch(jvm -> jvm.seen().mayWriteLedger());
+  }
+
   boolean hasStartedServer() {
     return running().stream().anyMatch(jvm -> jvm.isIn(AgentState.STARTED));
   }

@@ -26,6 +26,9 @@ final class TrialRun {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
+  /** How long the agent may take to write a message that it has already read into the ledger. */
+  private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(5);
+
   /**
    * Only this many lines at the start of the output are searched for an error of the agent. The
    * agent prints before the server does, and the whole output may be too long to read at each poll.
@@ -89,7 +92,8 @@ final class TrialRun {
         || search.isExhausted();
   }
 
-  private JsonNode result(StartedCommand process, ServerSearch search) throws IOException {
+  private JsonNode result(StartedCommand process, ServerSearch search)
+      throws IOException, InterruptedException {
     if (settings.hasMessage()) {
       return answer(search);
     } else if (isRefused()) {
@@ -99,7 +103,7 @@ final class TrialRun {
     if (search.hasStartedServer()) {
       for (var answer : search.answers("preview")) {
         if (AskingCommand.isIn(AgentState.STARTED, answer)) {
-          return answer;
+          return awaitLedger(process, search) ? answer(search) : answer;
         }
       }
     }
@@ -113,6 +117,19 @@ final class TrialRun {
     throw failed(
         "no server that matches a profile started in " + START_TIMEOUT.toMinutes() + " minutes",
         whyUnseen(search.answers("explain")));
+  }
+
+  /**
+   * Returns whether the first message reaches the ledger after all. The agent may have been reading
+   * that message when we asked for a preview. The preview then lacks the counts of the start,
+   * because each message resets the counters.
+   */
+  private boolean awaitLedger(StartedCommand process, ServerSearch search)
+      throws InterruptedException {
+    if (search.mayWriteLedger()) {
+      process.letRunUntil(settings::hasMessage, LEDGER_TIMEOUT);
+    }
+    return settings.hasMessage();
   }
 
   /**
