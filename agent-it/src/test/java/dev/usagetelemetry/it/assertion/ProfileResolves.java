@@ -7,9 +7,11 @@ import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.RealServer;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +34,7 @@ public final class ProfileResolves {
     if (server.hasCompleteClassPath()
         && Files.isDirectory(files)
         && CHECKED.add(server.id() + " " + server.version())) {
-      check(server.id(), "--classpath", jars(files));
+      check(server.id(), "--classpath", jars(files), Wait.TIMEOUT);
     }
   }
 
@@ -50,7 +52,8 @@ public final class ProfileResolves {
     for (var version : versions.entrySet()) {
       link(folder.resolve(version.getKey()), version.getValue());
     }
-    return check(profile, "--versions", folder.toString());
+    return check(
+        profile, "--versions", folder.toString(), Wait.TIMEOUT.multipliedBy(versions.size()));
   }
 
   /** {@code check} expects a folder for each version, so a jar is linked into one. */
@@ -60,10 +63,13 @@ public final class ProfileResolves {
     Files.createSymbolicLink(link, files);
   }
 
-  private static JsonNode check(String profile, String option, String classes) throws IOException {
+  private static JsonNode check(String profile, String option, String classes, Duration timeout)
+      throws IOException {
     var result =
         AgentTool.in(Built.target().resolve("checks"))
-            .run("check", profile, "--json", option, classes);
+            .command("check", profile, "--json", option, classes)
+            .waitingUpTo(timeout)
+            .run();
     var findings = Receiver.parse(result.out()).at("/findings");
     var differences = String.join("\n", Differences.of(profile));
     assertThat(findings.valueStream())

@@ -85,7 +85,7 @@ public final class JavaCommand {
     return variable("JDK_JAVA_OPTIONS", QUICK_COMPILER);
   }
 
-  /** For a command whose time depends on more than this machine, such as a download. */
+  /** For a command that may rightly take longer than most, such as a download. */
   public JavaCommand waitingUpTo(Duration atMost) {
     timeout = atMost;
     return this;
