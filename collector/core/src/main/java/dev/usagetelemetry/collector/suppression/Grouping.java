@@ -65,7 +65,7 @@ public final class Grouping {
     var breakdowns = new LinkedHashMap<K, Breakdown>();
     String blurred = null;
     for (var day : groupings.entrySet()) {
-      var breakdown = day.getValue().breakdown(rounder, mostHidden, blurred);
+      var breakdown = day.getValue().breakdown(rounder, mostHidden, 0, blurred);
       blurred = breakdown.blurred().orElse(blurred);
       breakdowns.put(day.getKey(), breakdown);
     }
@@ -79,14 +79,15 @@ public final class Grouping {
    *     preferred if that is needed again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
-    return breakdown(rounder, hidden(rounder), blurredBefore);
+    return breakdown(rounder, hidden(rounder), 1, blurredBefore);
   }
 
   private long hidden(Rounder rounder) {
     return !large.isEmpty() && other.isSmall(rounder.minGroup()) ? other.count() : 0;
   }
 
-  private Breakdown breakdown(Rounder rounder, long mostHidden, @Nullable String blurredBefore) {
+  private Breakdown breakdown(
+      Rounder rounder, long mostHidden, long leastHidden, @Nullable String blurredBefore) {
     var shown = new LinkedHashMap<String, Rounded>();
     large.forEach(cell -> shown.put(cell.label(), Rounded.exact(cell.nodes())));
     Cell blurred = null;
@@ -103,7 +104,7 @@ public final class Grouping {
               .filter(cell -> cell.nodes() - smallest.nodes() <= rounder.step(cell.members()))
               .findAny()
               .orElse(smallest);
-      shown.put(blurred.label(), rounder.blur(blurred.members(), other, mostHidden));
+      shown.put(blurred.label(), rounder.blur(blurred.members(), other, mostHidden, leastHidden));
     }
     var total = shown.isEmpty() ? 0 : other.count() + large.stream().mapToLong(Cell::nodes).sum();
     return new Breakdown(rounder, this, shown, blurred == null ? null : blurred.label(), total);

@@ -72,8 +72,10 @@ record Rounder(int minGroup) {
    *
    * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
    *     is the same on all days
+   * @param leastHidden the fewest hidden nodes that a reader must assume: 1 in a bar chart, and 0
+   *     in a chart over time, which is also approximate on days that hide nobody
    */
-  Rounded blur(Headcount large, Headcount hidden, long mostHidden) {
+  Rounded blur(Headcount large, Headcount hidden, long mostHidden, long leastHidden) {
     var both = large.plus(hidden);
     var usual = mostHidden < minGroup ? minGroup : step(both);
     var limit = hidden.count() < usual ? usual : 2 * usual;
@@ -84,7 +86,7 @@ record Rounder(int minGroup) {
     return new Rounded(
         Math.max(minGroup, both.count() - (isUsual ? usual : limit) / 2),
         Math.max(minGroup, both.count() - limit + 1),
-        both.count() - (isUsual ? 1 : limit / 4));
+        both.count() - (isUsual ? leastHidden : limit / 4));
   }
 
   Proportion hidden(Rounded whole) {

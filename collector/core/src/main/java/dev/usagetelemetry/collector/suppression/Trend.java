@@ -41,7 +41,7 @@ public final class Trend {
       var day = entry.getValue();
       Rounded count = null;
       if (mostHidden > 0 && day.with.isEnough(minGroup) && !day.without.isEnough(minGroup)) {
-        count = rounder.blur(day.with, day.without, mostHidden);
+        count = rounder.blur(day.with, day.without, mostHidden, 0);
       } else if (day.with.count() == 0 || day.without.count() == 0) {
         count = Rounded.exact(day.with.count());
       } else if (day.with.isEnough(minGroup)) {

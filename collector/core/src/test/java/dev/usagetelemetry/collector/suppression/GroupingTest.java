@@ -126,6 +126,19 @@ class GroupingTest {
   }
 
   @Test
+  void a_range_over_time_has_the_true_percentage_on_a_day_that_hides_nobody() {
+    var days = new TreeMap<Integer, Map<String, Headcount>>();
+    days.put(1, Map.of("a", Headcount.of(26), "b", Headcount.of(24), "rare", Headcount.of(1)));
+    days.put(2, Map.of("a", Headcount.of(26), "b", Headcount.of(24)));
+
+    var share = new Threshold(MIN_GROUP).breakdowns(days).get(2).share("b");
+
+    assertThat(share.percent() + " to " + share.percentAtMost())
+        .as("24 of 50")
+        .isEqualTo("40 to 48");
+  }
+
+  @Test
   void rare_sizes_are_merged_with_each_other_and_never_with_a_common_one() {
     assertThat(cells(steps(MIN_GROUP, Map.of(1L, 5L, 2L, 30L, 5L, 15L, 20L, 15L, 100L, 4L), "")))
         .as("neither the least nor the largest of a few values is told")
