@@ -31,9 +31,14 @@ final class ComponentChecks {
       var with = having(each -> each.id.equals(row.get(0).asString()));
       var all = oracle.allNodes;
       var rest = active.bar(Unit.INSTALLATIONS, with.negate()).most();
+      var nodes = row.get(1).asLong();
+      var reader = new CuriousReader(oracle);
+      var without = active.group(Unit.INSTALLATIONS, with.negate(), with);
+      // If messages leave open whether those without it are too few, either kind of bar is right.
       var isBlurred =
           GroupChecks.isApproximate(chart)
-              && active.group(Unit.INSTALLATIONS, with.negate(), with).least() < world.minGroup();
+              && without.least() < world.minGroup()
+              && (without.truth() < world.minGroup() || reader.looksBlurred(nodes, all - nodes));
       if (isBlurred) {
         verdict.share(
             what,
@@ -41,11 +46,11 @@ final class ComponentChecks {
             row.path(3),
             active.bar(Unit.NODES, with),
             Range.exactly((double) all));
-        new CuriousReader(oracle).blurred(what, row.get(1).asLong(), all - row.get(1).asLong());
+        reader.blurred(what, nodes, all - nodes);
       } else {
         verdict.within(what, row.get(1), active.bar(Unit.NODES, with));
         verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) all);
-        verdict.enough("all but " + what, LongNode.valueOf(all - row.get(1).asLong()), rest);
+        verdict.enough("all but " + what, LongNode.valueOf(all - nodes), rest);
       }
       verdict.enough(what, row.get(1), active.bar(Unit.INSTALLATIONS, with).most());
     }

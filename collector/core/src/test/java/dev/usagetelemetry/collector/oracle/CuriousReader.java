@@ -74,11 +74,13 @@ final class CuriousReader {
    * half a smallest group, unless the number is the least that may be shown.
    */
   void blurred(String what, long least, long rest) {
-    var minGroup = world.minGroup();
     verdict.require(
-        least == minGroup || (2 * rest % minGroup == 0 || (2 * rest + 1) % minGroup == 0),
-        what + " leaves a rest that follows the hidden group",
-        rest);
+        looksBlurred(least, rest), what + " leaves a rest that follows the hidden group", rest);
+  }
+
+  boolean looksBlurred(long least, long rest) {
+    var minGroup = world.minGroup();
+    return least == minGroup || 2 * rest % minGroup == 0 || (2 * rest + 1) % minGroup == 0;
   }
 
   /** Returns the exact bars. Each bar stands for enough, and no rest tells of a small group. */

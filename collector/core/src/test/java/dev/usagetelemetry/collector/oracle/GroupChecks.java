@@ -20,6 +20,8 @@ import tools.jackson.databind.node.MissingNode;
 /** Judges the nodes by their version and their other fields. */
 final class GroupChecks {
 
+  private static final List<String> TALLIES = List.of("commands", "jobs");
+
   private final Oracle oracle;
   private final World world;
   private final Verdict verdict;
@@ -143,7 +145,7 @@ final class GroupChecks {
 
   /** Returns the stated error of a point of a chart in which each node is in one line. */
   double error(String field, JsonNode chart, LocalDate day, String series) {
-    var hidden = line(field, chart, day, "other");
+    var hidden = hiddenBeside(field, chart, day, series);
     var both = line(field, chart, day, series).or(hidden);
     var hiddenNodes = count(world.on(day), hidden);
     var other =
@@ -159,9 +161,22 @@ final class GroupChecks {
         : Math.max(hiddenNodes, halfAGroup(world.on(day), both));
   }
 
+  /** Who is hidden beside a point: "other", or in a tally the few installations without a token. */
+  private Predicate<Message> hiddenBeside(
+      String field, JsonNode chart, LocalDate day, String series) {
+    if (!TALLIES.contains(field)) {
+      return line(field, chart, day, "other");
+    }
+    var token = field + "." + series;
+    Predicate<Message> without = each -> each.value(token) != null && !each.uses(token);
+    return Verdict.installations(world.on(day), without) < world.minGroup()
+        ? without
+        : each -> false;
+  }
+
   /** Who is behind a point of a chart over time. */
   static Predicate<Message> line(String field, JsonNode chart, LocalDate day, String series) {
-    if (List.of("commands", "jobs").contains(field)) {
+    if (TALLIES.contains(field)) {
       return each -> each.uses(field + "." + series);
     }
     var first = LocalDate.parse(chart.at("/rows/0/0").asString());

@@ -215,18 +215,23 @@ final class UseChecks {
                         ? oracle.isShortLived.test(each) || each.hasWrongClock()
                         : each.isYoung())
             .toList();
+    var ofOneDay =
+        busiest(
+            young,
+            day ->
+                oracle.unit == Unit.NODES
+                    ? count(day, each -> each.uses(field))
+                    : world.seeming(day, each -> each.uses(field)));
+    // The last 7 days have the short-lived installations of the total, which include today's.
+    var ofTheTotal =
+        period.path("days").asInt() == 7
+            ? oracle.active.tests(oracle.unit, each -> each.uses(field)).most()
+            : 0;
     verdict.between(
         "short-lived users of " + field,
         period.path("shortLived"),
         0,
-        Math.ceil(
-                busiest(
-                    young,
-                    day ->
-                        oracle.unit == Unit.NODES
-                            ? count(day, each -> each.uses(field))
-                            : world.seeming(day, each -> each.uses(field))))
-            + verdict.halfStep());
+        Math.ceil(Math.max(ofOneDay, ofTheTotal)) + verdict.halfStep());
     var days =
         world
             .last()
