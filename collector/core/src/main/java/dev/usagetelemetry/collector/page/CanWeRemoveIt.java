@@ -219,7 +219,8 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
      */
     List<Bar> bars() {
       var levels = new ArrayList<Week>();
-      for (var week : feature.weeks()) {
+      for (var ago = 0; ago < feature.weeks().size(); ago++) {
+        var week = withoutDent(ago);
         var later = levels.isEmpty() ? week : levels.get(levels.size() - 1);
         levels.add(
             week.percent() != null && later.percent() != null && !differ(week, later)
@@ -231,15 +232,31 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
       for (var ago = levels.size() - 1; ago >= 0 && highest > 0; ago--) {
         var week = feature.weeks().get(ago);
         var level = levels.get(ago);
-        var words =
-            amount(level).equals(amount(week)) || format.threshold().hidesNothing()
-                ? amount(week).toString()
-                : "about the same as in the week after";
         if (!bars.isEmpty() || (ago > 0 && week.reporting() != null)) {
-          bars.add(new Bar(week, words, Math.round(100 * percent(level) / highest)));
+          bars.add(new Bar(week, words(week, level), Math.round(100 * percent(level) / highest)));
         }
       }
       return bars;
+    }
+
+    /**
+     * Returns the week whose height a bar gets. If a change of ids may have lowered a week, that is
+     * the higher of it and its neighbor, so that the change does not look like a drop.
+     */
+    private Week withoutDent(int ago) {
+      var weeks = feature.weeks();
+      var week = weeks.get(ago);
+      var neighbor = weeks.get(ago > 0 ? ago - 1 : Math.min(1, weeks.size() - 1));
+      return mayLackUsers(week) && percent(neighbor) > percent(week) ? neighbor : week;
+    }
+
+    private String words(Week week, Week level) {
+      if (mayLackUsers(week) && week.users() != null) {
+        return "at least " + amount(week);
+      }
+      return amount(level).equals(amount(week)) || format.threshold().hidesNothing()
+          ? amount(week).toString()
+          : "about the same as in the week after";
     }
 
     private boolean differ(Week one, Week other) {
@@ -257,12 +274,27 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     String earlier() {
       var bars = bars();
       var first = bars.get(0).week();
-      return !differ(first, lately()) || amount(first).equals(amount(lately()))
+      var lower = percent(first) < percent(lately()) ? first : lately();
+      return !differ(first, lately())
+              || amount(first).equals(amount(lately()))
+              || mayLackUsers(lower)
           ? ""
           : "%s earlier: %s"
               .formatted(
                   bars.size() == 2 ? "A week" : (bars.size() - 1) + " weeks",
                   amount(first).number());
+    }
+
+    /**
+     * Returns whether a change of ids may have lowered a week's number of users. The week then has
+     * only the users before the change or those after it, and so misses some of a rare feature's.
+     */
+    private boolean mayLackUsers(Week week) {
+      var countsUses = feature.periods().get(0).timeCounted() != null;
+      return countsUses
+          && format.counted() != Counted.STARTS
+          && !isUnused(week)
+          && week.spansChangeOfIds();
     }
   }
 

@@ -31,11 +31,13 @@ class OracleTest {
 
   /**
    * In 66 and 106 the outage ends today, and in 77 the ids change during it. In 95, 148 and 177,
-   * servers restart with new ids. In 112 and 178, large clusters stay while others leave.
+   * servers restart with new ids. In 112 and 178, large clusters stay while others leave. In 23, an
+   * approximate line has days without a hidden group. In 44, the ids change in the last week of a
+   * monthly job.
    */
   @Tag("full")
   @ParameterizedTest
-  @ValueSource(ints = {66, 77, 95, 106, 112, 148, 177, 178})
+  @ValueSource(ints = {23, 44, 66, 77, 95, 106, 112, 148, 177, 178})
   void so_it_is_in_the_worlds_that_have_found_faults(int seed) throws Exception {
     assertTrue(RandomWorld.of(seed));
   }

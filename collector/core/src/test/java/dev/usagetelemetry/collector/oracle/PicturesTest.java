@@ -107,6 +107,23 @@ class PicturesTest {
     assertThat(page).doesNotContain("earlier: ").doesNotContainPattern("style=\"height: (?!100%)");
   }
 
+  /** Each day has 20 other users. The ids change in the last week, or in the one before. */
+  @ParameterizedTest
+  @ValueSource(ints = {26, 33})
+  void the_change_of_ids_is_no_trend(int lastDay) throws Exception {
+    var world = new PictureWorld();
+    for (var day = 0; day <= lastDay; day++) {
+      world.using(day).with(20, STAYS_UP, FIXED);
+    }
+
+    var page = publish(world.after(lastDay, true, PUBLIC)).page();
+
+    assertThat(page)
+        .contains("style=\"height: 100%")
+        .doesNotContain("earlier: ")
+        .doesNotContainPattern("style=\"height: (?!100%)");
+  }
+
   @Test
   void twice_as_many_users_are_a_trend() throws Exception {
     var world =

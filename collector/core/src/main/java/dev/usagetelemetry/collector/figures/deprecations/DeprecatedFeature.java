@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.figures.chart.Uncounted;
+import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
@@ -63,7 +64,12 @@ public record DeprecatedFeature(
       @Nullable Figure percent,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
       @Nullable Figure notReporting,
-      @JsonIgnore @Nullable Survey survey) {}
+      @JsonIgnore @Nullable Survey survey) {
+
+    public boolean spansChangeOfIds() {
+      return !DaySpan.ofIds(since).contains(until);
+    }
+  }
 
   /** The length in days of a {@link Window} of recent use. */
   public enum Reach {
