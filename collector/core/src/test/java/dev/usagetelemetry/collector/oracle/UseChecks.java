@@ -79,7 +79,16 @@ final class UseChecks {
       var shortLived = week.stream().filter(oracle.isShortLived).toList();
       var onBusiestDay = busiest(shortLived, day -> installations(day, who));
       var onLastDay = installations(world.on(world.last()), oracle.isShortLived.and(who));
-      least -= messages.size() == week.size() ? onBusiestDay - onLastDay : 0;
+      // After a change of ids, nothing tells a restarted server from a short-lived one.
+      var restarted =
+          world.isBridged(world.last())
+              ? busiest(
+                  week,
+                  day ->
+                      installations(
+                          day, who.and(Message::isYoung).and(oracle.isShortLived.negate())))
+              : 0;
+      least -= messages.size() == week.size() ? onBusiestDay - onLastDay + restarted : 0;
       most +=
           Math.min(
               installations(shortLived, who) - onBusiestDay,
