@@ -59,17 +59,19 @@ class ScaleBenchmark {
 
     repeatTheDay(data, 3);
     var seconds = publish("3 days", data).seconds();
-    assertThat(seconds).isLessThanOrEqualTo(30);
-    assertThat(publish("3 days with ten crosses", data, TEN_CROSSES).seconds())
-        .isLessThan(2 * seconds);
+    var withCrosses = publish("3 days with ten crosses", data, TEN_CROSSES);
     repeatTheDay(data, 30);
     var month = publish("30 days", data);
-    assertThat(month.seconds()).isLessThan(10 * seconds);
     if (!BASELINE.isEmpty()) {
       var other = publishWith(BASELINE, "30 days, by the other jar", data);
       System.out.printf(
           "this jar takes %.2f of that%n", month.processorSeconds() / other.processorSeconds());
     }
+
+    // The times are checked last, so that a slower machine still gets all its figures.
+    assertThat(withCrosses.seconds()).isLessThan(2 * seconds);
+    assertThat(month.seconds()).isLessThan(10 * seconds);
+    assertThat(seconds).isLessThanOrEqualTo(30);
   }
 
   /** In one process, as in {@code run}. Yesterday is closed, and today has as many messages. */
