@@ -44,10 +44,8 @@ final class UseChecks {
             + busiest(messages.stream().filter(oracle.isShortLived).toList(), real);
     if (world.hasIds()) {
       var clocks = installations(messages, who.and(Message::hasWrongClock));
-      var isLinked =
-          messages.stream().map(each -> each.time() / Server.DAY / 90).distinct().count() == 1;
-      return new Range(
-          isLinked ? truth - clocks : busiest(messages, real) - clocks, truth, truth + 3 * clocks);
+      var least = haveTheSameIds(messages) ? truth : busiest(messages, real);
+      return new Range(least - clocks, truth, truth + 3 * clocks);
     }
     ToDoubleBiFunction<List<Message>, Predicate<Message>> starts =
         unit == Unit.NODES ? Verdict::count : Verdict::shares;
@@ -79,16 +77,13 @@ final class UseChecks {
       var shortLived = week.stream().filter(oracle.isShortLived).toList();
       var onBusiestDay = busiest(shortLived, day -> installations(day, who));
       var onLastDay = installations(world.on(world.last()), oracle.isShortLived.and(who));
-      // After a change of ids, nothing tells a restarted server from a short-lived one.
-      var restarted =
-          world.isBridged(world.last())
-              ? busiest(
-                  week,
-                  day ->
-                      installations(
-                          day, who.and(Message::isYoung).and(oracle.isShortLived.negate())))
-              : 0;
-      least -= messages.size() == week.size() ? onBusiestDay - onLastDay + restarted : 0;
+      least -= messages.size() == week.size() ? onBusiestDay - onLastDay : 0;
+      if (!haveTheSameIds(week)) {
+        // Lasting users with old ids cannot be added to short-lived users with new ids.
+        var lasting = week.stream().filter(oracle.isShortLived.negate()).toList();
+        var larger = Math.max(busiest(lasting, day -> installations(day, who)), onLastDay);
+        least = Math.min(least, larger);
+      }
       most +=
           Math.min(
               installations(shortLived, who) - onBusiestDay,
@@ -101,6 +96,11 @@ final class UseChecks {
         oracle.active.isLinked ? 1 : Math.max(1, oracle.total(unit) / Math.max(1, all.least()));
     return new Range(
         Math.max(0, least), range.truth(), Math.min(most * factor, Math.max(most, total.most())));
+  }
+
+  /** Returns whether all messages are from one period of 90 days, within which ids last. */
+  private static boolean haveTheSameIds(List<Message> messages) {
+    return messages.stream().map(each -> each.time() / Server.DAY / 90).distinct().count() == 1;
   }
 
   private static double busiest(List<Message> messages, ToDoubleFunction<List<Message>> count) {
