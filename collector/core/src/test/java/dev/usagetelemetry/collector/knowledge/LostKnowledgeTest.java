@@ -119,6 +119,7 @@ class LostKnowledgeTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {1, MIN_GROUP})
   void a_day_in_the_future_changes_no_output_except_for_a_note(int minGroup) throws Exception {
