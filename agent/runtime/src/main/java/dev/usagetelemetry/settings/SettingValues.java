@@ -61,20 +61,31 @@ public final class SettingValues {
   }
 
   static Duration duration(Statement statement) throws BadSetting {
-    if (statement.key().equals(Key.SPREAD) && statement.value().matches("0|(?i:P0D|PT0[SMH])")) {
-      // Zero is allowed for the spread, so that an operator can turn a vendor's spread off.
-      return Duration.ZERO;
-    }
     try {
-      Duration duration = Duration.parse(statement.value());
-      if (duration.compareTo(Duration.ofMillis(100)) >= 0
-          && duration.compareTo(Duration.ofDays(3650)) <= 0) {
+      Duration duration = Duration.parse(inIso8601(statement.value()));
+      // Zero is allowed for the spread, so that an operator can turn a vendor's spread off.
+      if ((duration.isZero() && statement.key().equals(Key.SPREAD))
+          || (duration.compareTo(Duration.ofMillis(100)) >= 0
+              && duration.compareTo(Duration.ofDays(3650)) <= 0)) {
         return duration;
       }
     } catch (RuntimeException notADuration) {
       // The exception below names the allowed values.
     }
-    throw statement.isNot("an ISO-8601 duration from PT0.1S to P3650D, such as PT24H");
+    throw statement.isNot("a duration from 0.1s to 3650d, such as 10s, 5m, 12h or 1d");
+  }
+
+  /**
+   * Converts a duration such as {@code 10s} or {@code 1d 12h} to ISO 8601, and returns any other
+   * text unchanged. A capital {@code M} is not converted, because it often means months.
+   */
+  private static String inIso8601(String typed) {
+    if (typed.equals("0")) {
+      return "PT0S";
+    } else if (!typed.matches("([0-9.]+ ?[dDhHmsS] ?){1,4}")) {
+      return typed;
+    }
+    return typed.replace(" ", "").replaceFirst("^([0-9]+[dD])?", "P$1T").replaceFirst("T$", "");
   }
 
   static LocalDate date(Statement statement) throws BadSetting {

@@ -199,10 +199,10 @@ class SettingsReaderTest {
           /home/bob=1           | setting (not a name) in the agent's arguments is not known, valid here: endpoint, product, company, more-information, opt-out-variable, profiles, first-report, interval, console, config, optout, version, precision, rotation, ledger, debug, consent, optin, ids, privacy, until, receipt, third-party, format, headers, spread, unknown-servers, notices
           optout=true,optout=false | setting optout in the agent's arguments is given twice, with different values
           console=sometimes     | setting console in the agent's arguments is not auto, always or never, but "sometimes"
-          interval=24h          | setting interval in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "24h"
-          interval=PT0S         | setting interval in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "PT0S"
-          first-report=-PT1H    | setting first-report in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "-PT1H"
-          interval=P999999999D  | setting interval in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "P999999999D"
+          interval=24           | setting interval in the agent's arguments is not a duration from 0.1s to 3650d, such as 10s, 5m, 12h or 1d, but "24"
+          interval=PT0S         | setting interval in the agent's arguments is not a duration from 0.1s to 3650d, such as 10s, 5m, 12h or 1d, but "PT0S"
+          first-report=-PT1H    | setting first-report in the agent's arguments is not a duration from 0.1s to 3650d, such as 10s, 5m, 12h or 1d, but "-PT1H"
+          interval=P999999999D  | setting interval in the agent's arguments is not a duration from 0.1s to 3650d, such as 10s, 5m, 12h or 1d, but "P999999999D"
           opt-out-variable=2BAD | setting opt-out-variable in the agent's arguments is not the name of an environment variable
           opt-out-variable=A_TELEMETRY_OPTIN | setting opt-out-variable in the agent's arguments is the name of a variable that opts in
           opt-out-variable=A-B  | setting opt-out-variable in the agent's arguments is not the name of an environment variable
@@ -214,13 +214,36 @@ class SettingsReaderTest {
           'product=a\nb'       | setting product in the agent's arguments contains a control character
           format=xml            | setting format in the agent's arguments is not json, otlp or cloudevents, but "xml"
           headers=X=s3cret      | setting headers in the agent's arguments could be read by others; set it in the environment or in a file
-          spread=24h            | setting spread in the agent's arguments is not an ISO-8601 duration from PT0.1S to P3650D, such as PT24H, but "24h"
+          spread=1M             | setting spread in the agent's arguments is not a duration from 0.1s to 3650d, such as 10s, 5m, 12h or 1d, but "1M"
           config=/no/such/file  | setting config in the agent's arguments names a file that does not exist
           """)
   void reports_a_bad_setting_with_its_source_in_one_line(String arguments, String message) {
     assertThatExceptionOfType(BadSetting.class)
         .isThrownBy(() -> read(arguments))
         .withMessage(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10s, 10000",
+    "0.5s, 500",
+    "5m, 300000",
+    "12h, 43200000",
+    "12 H, 43200000",
+    "1d, 86400000",
+    "1h30m, 5400000",
+    "1d 12h, 129600000",
+    "PT5M, 300000"
+  })
+  void a_duration_is_a_number_with_a_unit_or_in_iso_8601(String typed, long millis)
+      throws BadSetting {
+    assertThat(read("interval=" + typed).interval()).contains(Duration.ofMillis(millis));
+  }
+
+  @Test
+  void only_the_spread_can_be_zero() throws BadSetting {
+    assertThat(read("spread=0s").spread()).isEqualTo(read("spread=PT0S").spread());
+    assertThatExceptionOfType(BadSetting.class).isThrownBy(() -> read("interval=0s"));
   }
 
   @Test
