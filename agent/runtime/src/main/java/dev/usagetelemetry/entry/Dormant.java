@@ -90,7 +90,9 @@ final class Dormant implements ClassFileTransformer {
     boolean hasDefaults = new File(DEFAULTS_FILE).exists();
     boolean isInArguments = arguments != null && arguments.contains(UNKNOWN_SERVERS);
     boolean isGiven = isSet(variable) || isSet(property) || isInArguments;
-    this.watchesListeners = isGiven || hasDefaults;
+    // A vendor's jar lists the JDK's sockets if its product starts by opening a port.
+    this.watchesListeners =
+        isGiven || hasDefaults || (names != null && names.contains(SERVER_CHANNEL));
     this.awaitsWorker =
         isGiven
             ? mayBeYes(variable)

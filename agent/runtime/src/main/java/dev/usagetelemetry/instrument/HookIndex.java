@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,8 @@ public final class HookIndex {
    */
   private final Map<String, String> listeners = new HashMap<>(4);
 
+  private final Set<String> shortProfiles = new HashSet<>(0);
+
   /**
    * Adds the hooks from lines that {@link HookLineWriter#write} has written. Avoids a reader and
    * {@code StandardCharsets}, which would load 12 more classes.
@@ -50,7 +54,10 @@ public final class HookIndex {
     add(line, linesByInternalName);
   }
 
-  private static void add(String line, Map<String, String> to) {
+  private void add(String line, Map<String, String> to) {
+    if (HookLine.showsPresence(line)) {
+      shortProfiles.add(HookLine.parse(line).profile());
+    }
     var name = HookLine.internalName(line);
     var already = to.get(name);
     to.put(name, already == null ? line : already + '\n' + line);
@@ -70,12 +77,18 @@ public final class HookIndex {
       }
     }
     linesByInternalName.clear();
+    shortProfiles.clear();
     if (id.equals(UNKNOWN_SERVER)) {
       listeners.clear();
     }
     for (var line : all) {
       add(line);
     }
+  }
+
+  /** Returns the ids of the short profiles, which have no hook for their product's start. */
+  public Set<String> shortProfiles() {
+    return shortProfiles;
   }
 
   @Nullable String lines(String internalName) {

@@ -21,6 +21,13 @@ public final class HookLine {
 
   static final String TAB = "\t";
 
+  /**
+   * Stands before the profile's id if other products may load the hooked class too. A plain jar of
+   * any release leaves a JVM to a vendor's jar as soon as a class is loaded that is indexed under
+   * the vendor's bare id.
+   */
+  static final String SHARED = "+";
+
   private HookLine() {}
 
   static String internalName(String line) {
@@ -33,6 +40,11 @@ public final class HookLine {
    */
   static boolean isOfListener(String line) {
     return isOf(HookIndex.UNKNOWN_SERVER, line);
+  }
+
+  /** Returns whether the line's hook means {@link Meaning#PRESENT}. Other lines are not parsed. */
+  static boolean showsPresence(String line) {
+    return line.contains("\tPRESENT\t") && parse(line).meaning() == Meaning.PRESENT;
   }
 
   static boolean isOf(String profile, String line) {
@@ -53,7 +65,7 @@ public final class HookLine {
   static Hook parse(String line) {
     var fields = line.split(TAB, -1);
     return new Hook(
-        fields[1],
+        fields[1].startsWith(SHARED) ? fields[1].substring(SHARED.length()) : fields[1],
         fields[0].replace('/', '.'),
         Point.valueOf(fields[2]),
         fields[3],

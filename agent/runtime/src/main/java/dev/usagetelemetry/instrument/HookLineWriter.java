@@ -14,12 +14,21 @@ public final class HookLineWriter {
 
   private HookLineWriter() {}
 
+  /** Writes a hook in a class that other products may load too, such as a framework's. */
+  public static String writeShared(Hook hook) {
+    return write(hook, HookLine.SHARED + hook.profile());
+  }
+
   public static String write(Hook hook) {
+    return write(hook, hook.profile());
+  }
+
+  private static String write(Hook hook, String profile) {
     var condition = hook.condition();
     return String.join(
             TAB,
             hook.className().replace('.', '/'),
-            hook.profile(),
+            profile,
             hook.point().name(),
             hook.method(),
             hook.parameters(),
@@ -42,13 +51,15 @@ public final class HookLineWriter {
   }
 
   /**
-   * Returns the distinct internal names of the classes in these hook index lines, without the JDK's
-   * server socket classes. The result begins with a space, which also separates the names.
+   * Returns the distinct internal names of the classes in these hook index lines. The JDK's server
+   * socket classes are included only if a short profile needs them. The result begins with a space,
+   * which also separates the names.
    */
   public static String classNames(Collection<String> lines) {
     var names = new LinkedHashSet<String>();
+    var needsListeners = lines.stream().anyMatch(HookLine::showsPresence);
     for (var line : lines) {
-      if (!HookLine.isOfListener(line)) {
+      if (needsListeners || !HookLine.isOfListener(line)) {
         names.add(HookLine.internalName(line));
       }
     }

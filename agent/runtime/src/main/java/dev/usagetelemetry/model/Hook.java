@@ -59,6 +59,11 @@ public record Hook(
 
   public enum Meaning {
     NOTHING,
+    /**
+     * The product's own code runs in this JVM. Only the captures of a {@linkplain Profile#isShort
+     * short profile} mean this, without saying so.
+     */
+    PRESENT,
     STARTED,
     STOPPING,
     /**
@@ -152,6 +157,14 @@ public record Hook(
    * captured value.
    */
   public Hook counting(List<String> listed) {
+    return with(meaning, listed);
+  }
+
+  public Hook with(Meaning otherMeaning) {
+    return with(otherMeaning, texts);
+  }
+
+  private Hook with(Meaning otherMeaning, List<String> otherTexts) {
     return new Hook(
         profile,
         className,
@@ -163,9 +176,9 @@ public record Hook(
         requiredSlot,
         slot,
         effect,
-        meaning,
+        otherMeaning,
         label,
-        listed);
+        otherTexts);
   }
 
   /** Returns whether this very instance is in a list. */

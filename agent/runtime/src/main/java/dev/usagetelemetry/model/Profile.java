@@ -74,6 +74,19 @@ public record Profile(
   /** The key of the message field that holds the time span which the message's counters cover. */
   public static final String COUNTED_FOR = "countedFor";
 
+  /**
+   * Returns whether this is a short profile: it has no capture that means {@code started}, so its
+   * product starts with its framework, its container or its port.
+   */
+  public boolean isShort() {
+    for (var hook : hooks) {
+      if (hook.meaning() == Hook.Meaning.PRESENT) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public boolean hasCounters() {
     return hooks.stream().anyMatch(Hook::counts);
   }

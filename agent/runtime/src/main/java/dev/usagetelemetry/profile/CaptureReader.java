@@ -8,6 +8,7 @@ import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
 import dev.usagetelemetry.model.Hook.Point;
 import dev.usagetelemetry.model.Hook.Taken;
+import dev.usagetelemetry.model.Profile.Rank;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,17 +44,34 @@ final class CaptureReader {
     this.profile = profile;
   }
 
-  List<Hook> read(Jsonc captures) throws ProfileException {
+  List<Hook> read(Jsonc captures, Rank rank) throws ProfileException {
     var hooks = new ArrayList<Hook>();
     var all = Keys.object(captures);
     for (var capture : all.entrySet()) {
       readVariants(capture.getKey(), capture.getValue(), all.keySet(), hooks);
     }
     if (!anyHasMeaning(Meaning.STARTED, hooks)) {
-      throw captures.error("one capture must say \"means\": \"started\"");
+      if (rank != Rank.PRODUCT) {
+        throw captures.error("with this \"rank\", one capture must say \"means\": \"started\"");
+      }
+      hooks.replaceAll(hook -> showsProduct(hook) ? hook.with(Meaning.PRESENT) : hook);
+      if (!anyHasMeaning(Meaning.PRESENT, hooks)) {
+        throw captures.error(
+            "add a capture in your own code, such as { \"on\": \"entry of"
+                + " com.example.Main.main(..)\" }: a counter, a stop or a framework's class does not"
+                + " show that your product runs");
+      }
     }
     requireNoCounterIsAsked(hooks, all);
     return hooks;
+  }
+
+  /** Returns whether a hook of a profile without a start shows that the JVM runs its product. */
+  private static boolean showsProduct(Hook hook) {
+    return hook.meaning() == Meaning.NOTHING
+        && !hook.counts()
+        && hook.effect() != Effect.DROP
+        && !SharedCode.includes(hook.className());
   }
 
   /**

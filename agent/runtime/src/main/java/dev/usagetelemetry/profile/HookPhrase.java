@@ -61,14 +61,11 @@ public final class HookPhrase {
           "a hook ends with its parameter types: start(), start(java.lang.String, int), or"
               + " start(..) for any");
     }
-    var parameters = parameters(phrase, text.substring(open + 1, text.length() - 1).strip());
+    var types = text.substring(open + 1, text.length() - 1).strip();
     var name = text.substring(0, open);
     if (name.startsWith(CONSTRUCTION)) {
-      return new Place(
-          Point.EXIT,
-          serversClass(phrase, name.substring(CONSTRUCTION.length())),
-          "<init>",
-          parameters);
+      var built = serversClass(phrase, name.substring(CONSTRUCTION.length()));
+      return new Place(Point.EXIT, built, "<init>", parameters(phrase, types, built));
     }
     var point = name.startsWith(EXIT) ? Point.EXIT : Point.ENTRY;
     if (point == Point.ENTRY && !name.startsWith(ENTRY)) {
@@ -78,11 +75,9 @@ public final class HookPhrase {
     }
     var member = name.substring(point == Point.EXIT ? EXIT.length() : ENTRY.length());
     var dot = member.lastIndexOf('.');
-    return new Place(
-        point,
-        serversClass(phrase, member.substring(0, Math.max(dot, 0))),
-        identifier(phrase, member.substring(dot + 1)),
-        parameters);
+    var owner = serversClass(phrase, member.substring(0, Math.max(dot, 0)));
+    var method = identifier(phrase, member.substring(dot + 1));
+    return new Place(point, owner, method, parameters(phrase, types, owner));
   }
 
   /** Parses {@code this}, {@code return} or {@code argument 1}, and a path of fields from there. */
@@ -177,22 +172,24 @@ public final class HookPhrase {
     return names;
   }
 
-  private static String parameters(Jsonc.Str phrase, String types) throws ProfileException {
+  private static String parameters(Jsonc.Str phrase, String types, String owner)
+      throws ProfileException {
     if (types.equals("..")) {
       return "";
     }
     var descriptor = new StringBuilder("(");
     if (!types.isEmpty()) {
       for (var type : types.split(",", -1)) {
-        descriptor.append(descriptor(phrase, type.strip()));
+        descriptor.append(descriptor(phrase, type.strip(), owner));
       }
     }
     return descriptor.append(')').toString();
   }
 
-  private static String descriptor(Jsonc.Str phrase, String type) throws ProfileException {
+  private static String descriptor(Jsonc.Str phrase, String type, String owner)
+      throws ProfileException {
     if (type.endsWith("[]")) {
-      return "[" + descriptor(phrase, type.substring(0, type.length() - 2));
+      return "[" + descriptor(phrase, type.substring(0, type.length() - 2), owner);
     }
     return switch (type) {
       case "boolean" -> "Z";
@@ -203,8 +200,29 @@ public final class HookPhrase {
       case "long" -> "J";
       case "float" -> "F";
       case "double" -> "D";
-      default -> "L" + className(phrase, type).replace('.', '/') + ";";
+      default -> "L" + parameterClass(phrase, type, owner).replace('.', '/') + ";";
     };
+  }
+
+  /**
+   * Validates the class of a parameter, where a forgotten package would silently match nothing.
+   * Only an {@code owner} without a package can refer to another class without one.
+   */
+  private static String parameterClass(Jsonc.Str phrase, String name, String owner)
+      throws ProfileException {
+    if (isIdentifier(name) && (owner.contains(".") || isInJavaLang(name))) {
+      throw phrase.error("\"" + name + "\" needs its package, as in java.lang.String");
+    }
+    return className(phrase, name);
+  }
+
+  private static boolean isInJavaLang(String name) {
+    try {
+      Class.forName("java.lang." + name, false, null);
+      return true;
+    } catch (ClassNotFoundException absent) {
+      return false;
+    }
   }
 
   /**
@@ -223,10 +241,6 @@ public final class HookPhrase {
   }
 
   private static String className(Jsonc.Str phrase, String name) throws ProfileException {
-    if (name.indexOf('.') < 0 && isIdentifier(name)) {
-      // A class name without its package would silently match nothing.
-      throw phrase.error("\"" + name + "\" needs its package, as in java.lang.String");
-    }
     for (var segment : name.split("\\.", -1)) {
       identifier(phrase, segment);
     }

@@ -102,7 +102,8 @@ public final class ProfileReader {
       names.add(name(capture.getKey(), capture.getValue()));
     }
     var lets = LetReader.read(keys.get("let"), names);
-    var hooks = new CaptureReader(id).read(captures);
+    var rank = Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT"));
+    var hooks = new CaptureReader(id).read(captures, rank);
     var fields = new FieldReader(names);
     var message = fields.message(keys.require("message"), hooks, lets);
     var pseudonymKey = pseudonymKey(keys, fields);
@@ -117,7 +118,7 @@ public final class ProfileReader {
             OptOutReader.isForWholeJvm(keys.get("optOut")),
             CaptureReader.anyHasMeaning(Hook.Meaning.CONFIGURATION, hooks),
             ids(message, pseudonymKey),
-            Profile.Rank.valueOf(keys.constant("rank", RANKS, "PRODUCT")),
+            rank,
             parts(keys),
             names(keys, "ownCode", CODE, "a package or a class, such as com.example.server"),
             names(

@@ -41,6 +41,7 @@ public final class NamedServer {
           "listener": {
             "on": [
               "exit of sun.nio.ch.ServerSocketChannelImpl.bind(java.net.SocketAddress, int)",
+              "exit of sun.nio.ch.AsynchronousServerSocketChannelImpl.bind(java.net.SocketAddress, int)",
               "exit of java.net.ServerSocket.bind(java.net.SocketAddress, int)",
               "exit of io.netty.channel.unix.Socket.listen(int)"
             ],
@@ -59,6 +60,17 @@ public final class NamedServer {
   private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
 
   private NamedServer() {}
+
+  /**
+   * Returns whether the settings name a server and ask for its first message within a minute, as
+   * somebody does who tries the agent. That server then need not wait a minute for a known one.
+   */
+  public static boolean isTrial(Settings settings) {
+    return settings.product().isPresent()
+        && settings.brandedFor().isEmpty()
+        && settings.firstReport().isPresent()
+        && settings.firstReport().get().toMinutes() < 1;
+  }
 
   /**
    * Returns the generated profile for the server that the setting {@code product} names. Empty

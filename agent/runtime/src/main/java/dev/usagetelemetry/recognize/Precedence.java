@@ -1,9 +1,11 @@
 package dev.usagetelemetry.recognize;
 
+import dev.usagetelemetry.instrument.HookIndex;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.schedule.Ticker;
 import dev.usagetelemetry.settings.ProcessValues;
+import dev.usagetelemetry.settings.Settings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ public final class Precedence {
    * The usual wait, in nanoseconds, for an expected server to start, such as one that outranks a
    * server that has started.
    */
-  private static final long GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
+  static final long GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
 
   /**
    * How long a library such as Netty waits for a higher-ranking server if no class of one is
@@ -46,7 +48,7 @@ public final class Precedence {
    * The longest wait for a server that is still starting, since its start may never return. Half an
    * hour leaves time between the disclosure and the first message.
    */
-  private static final long MAX_START_TIME = Duration.ofMinutes(30).toNanos();
+  static final long MAX_START_TIME = Duration.ofMinutes(30).toNanos();
 
   private static final long THREAD_POLL_INTERVAL = Duration.ofSeconds(10).toNanos();
   private static final long POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
@@ -55,26 +57,30 @@ public final class Precedence {
   private final Map<String, Server> servers;
   private final List<String> brandedFor;
   private final boolean countsUnknownServers;
+  private final boolean isNamedTrial;
   private final ProcessValues process;
+  private final @Nullable InheritedStart inherited;
+  private @Nullable Platforms platforms;
+  private @Nullable ServingTime portTime;
 
   /**
    * Creates the rules that choose the reporting server.
    *
    * @param servers the servers by profile id; the map grows
-   * @param brandedFor in a vendor's jar, the ids of the only profiles that may report; empty for
-   *     all
-   * @param countsUnknownServers whether a server without a profile may report
+   * @param inherited starts the products of short profiles; null if there is no such profile
    */
   public Precedence(
       Profiles profiles,
       Map<String, Server> servers,
-      List<String> brandedFor,
-      boolean countsUnknownServers,
-      ProcessValues process) {
+      Settings settings,
+      ProcessValues process,
+      @Nullable InheritedStart inherited) {
     this.profiles = profiles;
     this.servers = servers;
-    this.brandedFor = brandedFor;
-    this.countsUnknownServers = countsUnknownServers;
+    this.brandedFor = settings.brandedFor();
+    this.countsUnknownServers = settings.countsUnknownServers();
+    this.isNamedTrial = settings.product().isPresent() && NamedServer.isTrial(settings);
+    this.inherited = inherited;
     this.process = process;
   }
 
@@ -87,7 +93,11 @@ public final class Precedence {
   public boolean awaitStart(Ticker ticker) throws IOException {
     var begin = ticker.nanos();
     var due = begin + GRACE_PERIOD;
-    while (candidate() == null) {
+    while (true) {
+      awaitInheritedStart(ticker);
+      if (candidate() != null) {
+        return true;
+      }
       var isExpected = brandedFor.isEmpty() ? isAnythingServing() : brandedAndSeen().isPresent();
       if (isExpected && ticker.nanos() >= due) {
         if (ticker.nanos() >= begin + MAX_START_TIME || !isHigherServerStarting(null)) {
@@ -98,7 +108,17 @@ public final class Precedence {
       // Each start of a server unparks this thread, so a wait without a deadline is safe.
       ticker.parkUntil(isExpected ? due : Ticker.NEVER);
     }
-    return true;
+  }
+
+  /**
+   * Blocks while the product of a short profile is about to start with its platform or its port.
+   */
+  private void awaitInheritedStart(Ticker ticker) throws IOException {
+    var begin = ticker.nanos();
+    while (inherited != null && inherited.poll(ticker.nanos())) {
+      var isSlow = ticker.nanos() >= begin + GRACE_PERIOD;
+      ticker.parkUntil(ticker.nanos() + (isSlow ? THREAD_POLL_INTERVAL : POLL_INTERVAL));
+    }
   }
 
   /**
@@ -110,13 +130,14 @@ public final class Precedence {
     var waitingSince = Ticker.NEVER;
     @Nullable Server previousGuess = null;
     while (true) {
+      awaitInheritedStart(ticker);
       var best = bestStartedServer();
       if (previousGuess != null && previousGuess != best) {
         // The previous choice was only an unknown server or a library such as Netty, so restart the
         // wait for higher-ranking servers.
         waitingSince = Ticker.NEVER;
       }
-      previousGuess = best != null && isGuess(header(best)) ? best : null;
+      previousGuess = best != null && profiles.isGuess(header(best)) ? best : null;
       if (best == null) {
         ticker.parkUntil(Ticker.NEVER);
         continue;
@@ -157,7 +178,7 @@ public final class Precedence {
    */
   private boolean awaitHigherServer(Server best, long waitingSince, Ticker ticker)
       throws IOException {
-    var gracePeriod = gracePeriod(header(best));
+    var gracePeriod = gracePeriod(header(best), ticker.nanos());
     var endOfGrace = waitingSince + gracePeriod;
     if (ticker.nanos() < endOfGrace) {
       ticker.parkUntil(Math.min(endOfGrace, ticker.nanos() + POLL_INTERVAL));
@@ -193,6 +214,7 @@ public final class Precedence {
   private boolean isHigherServerStarting(@Nullable Server started) throws IOException {
     for (var server : servers.values()) {
       if (header(server).rank() != Rank.COMPONENT
+          && !profiles.isShort(server.profile())
           && mayReport(server)
           && (started == null || outranks(header(server), header(started)))
           && Starters.isStarting(server, servers.values())) {
@@ -271,13 +293,15 @@ public final class Precedence {
 
   /**
    * Returns the name of a product that this vendor's jar is built for, that may report, and whose
-   * classes are loaded; empty if there is none.
+   * classes are loaded; empty if there is none. A short profile's classes promise no start, since
+   * the vendor's tools load them too.
    */
   public Optional<String> brandedAndSeen() throws IOException {
     for (var id : brandedFor) {
       var server = servers.get(id);
       if (server != null
           && server.hasLoadedCode()
+          && !profiles.isShort(id)
           && header(server).rank() != Rank.COMPONENT
           && mayReport(server)) {
         return Optional.of(header(server).product());
@@ -287,23 +311,34 @@ public final class Precedence {
   }
 
   /**
-   * Returns how many nanoseconds to wait for a server that outranks this one. Only an unknown
-   * server and a library such as Netty wait even if no class of a higher-ranking server is loaded.
+   * Returns how many nanoseconds to wait for a server that outranks this one. An unknown server and
+   * a library such as Netty wait even if no class of a higher-ranking server is loaded.
    */
-  private long gracePeriod(ProfileHeader started) throws IOException {
+  private long gracePeriod(ProfileHeader started, long now) throws IOException {
     var seen = highest(false);
     var isHigherExpected = seen != null && outranks(header(seen), started);
-    if (!isGuess(started)) {
-      return isHigherExpected ? GRACE_PERIOD : 0;
-    } else if (isHigherExpected) {
-      return GUESS_GRACE_PERIOD;
+    if (isHigherExpected) {
+      return profiles.isGuess(started) ? GUESS_GRACE_PERIOD : GRACE_PERIOD;
+    } else if (!profiles.isGuess(started)) {
+      // A short profile's product may load its captured class just after its container has started.
+      return inherited == null || isGiven(started) ? 0 : ServingTime.STEADY;
+    } else if (isNamedTrial && started.id().equals(NamedServer.ID) && hasPortStayedOpen(now)) {
+      return ServingTime.STEADY;
     }
     return started.rank() == Rank.UNKNOWN ? GRACE_PERIOD : FOUNDATION_GRACE_PERIOD;
   }
 
-  private boolean isGuess(ProfileHeader server) throws IOException {
-    return server.rank() == Rank.UNKNOWN
-        || (server.rank() == Rank.CONTAINER && profiles.isFoundation(server.id()));
+  private boolean hasPortStayedOpen(long now) throws IOException {
+    if (platforms == null || portTime == null) {
+      platforms = new Platforms(profiles, servers);
+      portTime = new ServingTime();
+    }
+    return portTime.check(platforms.listener(), now) >= ServingTime.STEADY;
+  }
+
+  /** Returns whether the operator or the vendor has given the agent this profile. */
+  private boolean isGiven(ProfileHeader profile) {
+    return brandedFor.contains(profile.id()) || profiles.customIds().contains(profile.id());
   }
 
   /**
@@ -313,8 +348,11 @@ public final class Precedence {
   private boolean outranks(ProfileHeader one, ProfileHeader other) throws IOException {
     if (isNamedBesideCustom(one, other) || isNamedBesideCustom(other, one)) {
       return one.rank().compareTo(other.rank()) < 0;
+    } else if (isShortBesideBuiltIn(one, other) || isShortBesideBuiltIn(other, one)) {
+      return profiles.isShort(one.id());
     }
-    return one.outranks(other) || (!other.outranks(one) && isGuess(other) && !isGuess(one));
+    return one.outranks(other)
+        || (!other.outranks(one) && profiles.isGuess(other) && !profiles.isGuess(one));
   }
 
   /**
@@ -326,10 +364,23 @@ public final class Precedence {
     return named.id().equals(NamedServer.ID) && profiles.customIds().contains(other.id());
   }
 
+  /**
+   * Returns whether the first profile is short, and the second is merely built in. A short profile
+   * need not list the products that it embeds or is deployed in, although they start before it.
+   */
+  private boolean isShortBesideBuiltIn(ProfileHeader one, ProfileHeader other) {
+    return profiles.isShort(one.id()) && !isGiven(other);
+  }
+
+  /** Returns whether a class is loaded which shows that this server may be about to start. */
+  private boolean isSeen(Server server) {
+    return profiles.isShort(server.profile()) ? server.mayBePresent() : server.isSeen();
+  }
+
   private @Nullable Server highest(boolean onlyStarted) throws IOException {
     @Nullable Server highest = null;
     for (var server : servers.values()) {
-      if ((onlyStarted ? server.hasEverStarted() : server.isSeen())
+      if ((onlyStarted ? server.hasEverStarted() : isSeen(server))
           && mayReport(server)
           && (highest == null || comesBefore(server, highest))) {
         highest = server;
@@ -353,7 +404,10 @@ public final class Precedence {
         && !server.profile().equals(NamedServer.ID)) {
       return false;
     }
-    if (brandedFor.isEmpty() && isGuess(header) && !isPlausible(server)) {
+    if (isPortOfNamedServer(header)) {
+      return false;
+    }
+    if (brandedFor.isEmpty() && profiles.isGuess(header) && !isPlausible(server)) {
       return false;
     }
     for (var owner : owners(server)) {
@@ -362,6 +416,13 @@ public final class Precedence {
       }
     }
     return true;
+  }
+
+  /** Returns whether this profile only watches the ports of a server that the settings name. */
+  private boolean isPortOfNamedServer(ProfileHeader profile) {
+    return profile.id().equals(HookIndex.UNKNOWN_SERVER)
+        && !isGiven(profile)
+        && profiles.customIds().contains(NamedServer.ID);
   }
 
   private boolean isPlausible(Server guess) {

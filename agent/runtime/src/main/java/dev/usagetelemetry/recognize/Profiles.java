@@ -116,6 +116,11 @@ public final class Profiles {
     return notes;
   }
 
+  /** Returns whether the profile with this id is {@linkplain Profile#isShort short}. */
+  public boolean isShort(String id) {
+    return index.shortProfiles().contains(id);
+  }
+
   public HookIndex index() {
     return index;
   }
@@ -168,13 +173,22 @@ public final class Profiles {
    * Returns whether this profile is of a library that built-in containers are built on, such as
    * Netty: the built-in profile of a container lists it among its parts.
    */
-  boolean isFoundation(String id) throws IOException {
+  private boolean isFoundation(String id) throws IOException {
     for (var header : operators.isEmpty() ? known() : builtInHeaders()) {
       if (header.rank() == Profile.Rank.CONTAINER && header.parts().contains(id)) {
         return true;
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether a profile's start shows only that a port is open, and not which server the JVM
+   * is. That holds for an unknown server, and for a library such as Netty.
+   */
+  boolean isGuess(ProfileHeader server) throws IOException {
+    return server.rank() == Profile.Rank.UNKNOWN
+        || (server.rank() == Profile.Rank.CONTAINER && isFoundation(server.id()));
   }
 
   private ProfileHeader find(String id) throws IOException {
@@ -187,10 +201,20 @@ public final class Profiles {
 
   public Profile get(String id) throws IOException {
     var operators = this.operators.get(id);
-    if (operators != null) {
-      return operators.withVersion(version);
-    }
-    return ProfileReader.readBuiltIn(builtInText(id)).withVersion(version);
+    var profile = operators == null ? ProfileReader.readBuiltIn(builtInText(id)) : operators;
+    return profile.withVersion(version.isPresent() ? version : releaseOf(profile));
+  }
+
+  /**
+   * Returns the version that {@code brand --release} has stored in this jar for a short profile.
+   */
+  public static Optional<String> releaseOf(Profile profile) throws IOException {
+    var release = profile.isShort() ? text(releaseResource(profile.id())) : "";
+    return release.isEmpty() ? Optional.empty() : Optional.of(release);
+  }
+
+  public static String releaseResource(String id) {
+    return "/releases/" + id + ".version";
   }
 
   /**

@@ -45,6 +45,7 @@ public final class Server {
 
   private volatile List<String> starters = List.of();
   private volatile @Nullable DeclinedStart declined;
+  private volatile boolean isPresent;
   private volatile boolean isWorker;
   private volatile boolean everStarted;
   private volatile boolean stopped;
@@ -156,6 +157,39 @@ public final class Server {
       }
     }
     return isWorker;
+  }
+
+  /** Returns the objects in the sets whose hooks signal the start, such as the open sockets. */
+  List<Object> listeners() {
+    var listeners = new ArrayList<Object>();
+    for (var hook : fired) {
+      if (hook.meaning() == Hook.Meaning.STARTED) {
+        listeners.addAll(captured.all(hook.slot()));
+      }
+    }
+    return listeners;
+  }
+
+  /** Returns whether a hook is in place that would show that a short profile's product runs. */
+  boolean mayBePresent() {
+    for (var hook : placed) {
+      if (hook.meaning() == Hook.Meaning.PRESENT) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether a capture of a short profile has fired in the product's own code, and no
+   * stopping hook of that profile since.
+   */
+  boolean isPresent() {
+    return isPresent;
+  }
+
+  void setPresent(boolean isPresent) {
+    this.isPresent = isPresent;
   }
 
   private static boolean signalsStart(List<Hook> hooks) {
@@ -270,6 +304,11 @@ public final class Server {
     }
     starters = classes;
     startingThread = new WeakReference<>(Thread.currentThread());
+  }
+
+  /** Records that the code which has started another server has thereby started this one. */
+  void recordStartersOf(Server other) {
+    starters = other.starters;
   }
 
   /** Returns the class names on the stack when the server first started; none before its start. */

@@ -61,6 +61,7 @@ public final class UnfollowedVersions {
     for (var product : profiles.known()) {
       var server = servers.get(product.id());
       if (reportsAsItself(product)
+          && !profiles.isShort(product.id())
           && (server == null || !server.awaitsStart())
           && ((server != null && server.hasLoadedCode()) || product.owns(mainClass))) {
         products.add(product);

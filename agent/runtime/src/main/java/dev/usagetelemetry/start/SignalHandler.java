@@ -100,13 +100,17 @@ final class SignalHandler implements SignalReceiver {
 
   /**
    * Returns whether to hook the JDK's server socket classes, in order to report unknown servers or
-   * to notice a known product whose start no hook would signal. False if the setting {@code
-   * product} or a vendor's jar names the product.
+   * to notice a known product whose start no hook would signal. Otherwise, only a short profile and
+   * the trial of a named server need to know which ports are open.
    */
   @Override
   public boolean needsListeners() {
     var settings = context.settings();
-    if (settings.product().isPresent() || !settings.brandedFor().isEmpty()) {
+    if (context.inheritedStart() != null) {
+      return true;
+    } else if (settings.product().isPresent()) {
+      return NamedServer.isTrial(settings);
+    } else if (!settings.brandedFor().isEmpty()) {
       return false;
     }
     try {
@@ -141,7 +145,7 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public void declinedStart(Hook hook, Class<?> host, @Nullable Object captured) {
-    if (countsWorkers()
+    if ((countsWorkers() || context.inheritedStart() != null)
         && hook.point() == Hook.Point.ENTRY
         && hook.valueToCapture().fields().isEmpty()) {
       server(hook).recordDeclinedStart(new DeclinedStart(hook, host, captured));
@@ -214,6 +218,22 @@ final class SignalHandler implements SignalReceiver {
         server.stopping();
       }
       updateRetention(server);
+    }
+    updateShortProfiles(hook, server);
+  }
+
+  /** Lets the products of short profiles start or stop with the server whose hook has fired. */
+  private void updateShortProfiles(Hook hook, Server server) {
+    var inherited = context.inheritedStart();
+    if (inherited != null && inherited.note(hook, server)) {
+      for (var product : inherited.follow()) {
+        updateRetention(product);
+        requestConsentCheck();
+      }
+      // Without the agent's thread, nothing serves yet, and this JVM may be a tool.
+      if (telemetry != null) {
+        wake();
+      }
     }
   }
 

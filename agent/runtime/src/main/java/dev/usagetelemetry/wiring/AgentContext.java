@@ -7,6 +7,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.recognize.InheritedStart;
 import dev.usagetelemetry.recognize.Precedence;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.recognize.Server;
@@ -30,6 +31,7 @@ public final class AgentContext {
   private final List<String> copies;
   private final SwallowedErrors swallowed;
   private final Map<String, Server> servers = new ConcurrentHashMap<>();
+  private final @Nullable InheritedStart inheritedStart;
 
   /**
    * The opt-outs and opt-ins. Created lazily, since a tool that only loads a server's class never
@@ -56,6 +58,10 @@ public final class AgentContext {
     this.process = process;
     this.copies = copies;
     this.swallowed = swallowed;
+    this.inheritedStart =
+        profiles.index().shortProfiles().isEmpty()
+            ? null
+            : new InheritedStart(profiles, servers, process);
   }
 
   public Settings settings() {
@@ -106,9 +112,13 @@ public final class AgentContext {
             || profiles.customIds().contains(profile.id()));
   }
 
+  /** Returns what starts and stops the products of short profiles; null without such a profile. */
+  public @Nullable InheritedStart inheritedStart() {
+    return inheritedStart;
+  }
+
   public Precedence precedence() {
-    return new Precedence(
-        profiles, servers, settings.brandedFor(), settings.countsUnknownServers(), process);
+    return new Precedence(profiles, servers, settings, process, inheritedStart);
   }
 
   /**

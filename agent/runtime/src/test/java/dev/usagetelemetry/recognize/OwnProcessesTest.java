@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.settings.FakeProcess;
+import dev.usagetelemetry.settings.Settings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,13 @@ class OwnProcessesTest {
 
   private @Nullable String reporting() throws Exception {
     var server =
-        new Precedence(Profiles.read(List.of()), servers, List.of(), false, process).highestKnown();
+        new Precedence(
+                Profiles.read(List.of()),
+                servers,
+                Settings.read(null, process, Map.of()),
+                process,
+                null)
+            .highestKnown();
     return server == null ? null : server.profile();
   }
 }

@@ -6,6 +6,7 @@ import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.schedule.SimulatedTicker;
 import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.FakeProcess;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
@@ -34,6 +35,7 @@ class PrecedenceTest {
   private final List<String> told = new ArrayList<>();
   private List<String> brandedFor = List.of();
   private boolean countsUnknownServers;
+  private Duration firstReport = MINUTE;
 
   @BeforeEach
   void writeOneProfilePerRank() throws IOException {
@@ -151,13 +153,37 @@ class PrecedenceTest {
 
   @Test
   void chooses_a_named_server_only_after_a_minute() throws Exception {
+    listen("jvm");
     listen(NamedServer.ID);
     assertThat(chosen()).isEqualTo(NamedServer.ID);
     assertThat(ticker.now()).isEqualTo(MINUTE);
   }
 
   @Test
+  void a_named_server_with_an_early_first_report_waits_five_seconds() throws Exception {
+    firstReport = MINUTE.minusSeconds(1);
+    countsUnknownServers = true;
+    listen("jvm");
+    listen(NamedServer.ID);
+    assertThat(chosen()).isEqualTo(NamedServer.ID);
+    assertThat(ticker.now()).isEqualTo(Duration.ofSeconds(5));
+  }
+
+  @Test
+  void a_named_server_that_closes_its_port_again_waits_the_whole_minute() throws Exception {
+    firstReport = Duration.ofSeconds(1);
+    var ports = listen("jvm");
+    listen(NamedServer.ID);
+    var closing = Profiles.read(List.of()).get("jvm").hooks().get(3);
+    ticker.at(Duration.ofSeconds(4), () -> ports.captured().keep(closing, getClass(), this));
+    assertThat(chosen()).isEqualTo(NamedServer.ID);
+    assertThat(ticker.now()).isEqualTo(MINUTE);
+  }
+
+  @Test
   void a_named_server_waits_ten_minutes_for_a_known_one() throws Exception {
+    firstReport = Duration.ofSeconds(1);
+    listen("jvm");
     listen(NamedServer.ID);
     var container = addServer("a-container");
     ticker.at(Duration.ofMinutes(10).minusSeconds(1), container::started);
@@ -316,11 +342,18 @@ class PrecedenceTest {
   }
 
   private String chosen() throws Exception {
+    var arguments =
+        "unknown-servers=%s,first-report=%s%s"
+            .formatted(
+                countsUnknownServers,
+                firstReport,
+                servers.containsKey(NamedServer.ID) ? ",product=Mine" : "");
+    var brand = Map.of(Brand.PROFILES_OF_THE_BRAND, String.join(",", brandedFor));
+    var settings = Settings.read(arguments, new FakeProcess(), brand);
     var profiles =
         Profiles.read(
-            List.of(new File(folder.toString())), NamedServer.of(named()), Optional.empty());
-    var precedence =
-        new Precedence(profiles, servers, brandedFor, countsUnknownServers, new FakeProcess());
+            List.of(new File(folder.toString())), NamedServer.of(settings), Optional.empty());
+    var precedence = new Precedence(profiles, servers, settings, new FakeProcess(), null);
     if (!precedence.awaitStart(ticker)) {
       told.add(precedence.brandedAndSeen().orElse("something serves"));
     }

@@ -11,15 +11,12 @@ import java.util.Objects;
 /** Gives access to the profiles that are built into the agent's jar, and to the jar's branding. */
 public final class BuiltIn {
 
-  private static final int PROFILE = 1;
-
   private BuiltIn() {}
 
   public static List<String> ids() {
-    return Objects.requireNonNull(OwnJar.text("/profiles.index"))
+    return Objects.requireNonNull(OwnJar.text("/profiles.heads"))
         .lines()
-        .map(line -> line.split("\t", -1)[PROFILE])
-        .distinct()
+        .map(line -> line.split("\t", -1)[0])
         .sorted()
         .toList();
   }

@@ -13,6 +13,8 @@ import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.Profile.Rank;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
@@ -35,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -108,7 +111,8 @@ public final class BrandCommand extends Command {
       paramLabel = "VERSION",
       description = {
         "The version that the servers of this release report. The schema names it, so that a"
-            + " collector knows which fields they have. A version given with --set wins."
+            + " collector knows which fields they have. A profile without a \"started\" capture"
+            + " reports it if it reads no version. A version given with --set wins."
       })
   private String release = "";
 
@@ -187,11 +191,13 @@ public final class BrandCommand extends Command {
     }
     addDocuments(branded, brand, added.values());
     write(branded, signer);
+    var warnings = BrandWarnings.about(brand, added.values());
     brand.remove(Brand.PROFILES_OF_THE_BRAND);
     out().println(jar + ": " + account(brand.keySet(), added.values(), signer));
     if (!added.isEmpty()) {
       reportSilentServers(added.values());
     }
+    warnings.forEach(err()::println);
     return SUCCESS;
   }
 
@@ -247,7 +253,12 @@ public final class BrandCommand extends Command {
     }
     var processings = new ArrayList<Processing>();
     for (var product : products(named)) {
-      processings.add(Processing.of(product, components(named), brand, known));
+      var supplied = suppliedVersion(product, brand);
+      if (product.isShort()) {
+        branded.add("agent" + Profiles.releaseResource(product.id()), supplied.orElse(""));
+      }
+      processings.add(
+          Processing.of(product.withVersion(supplied), components(named), brand, known));
     }
     branded.add(SERVICES, ManifestCommand.services(processings));
     var lastFields = new TreeMap<String, String>();
@@ -266,11 +277,27 @@ public final class BrandCommand extends Command {
     }
     if (since != null || !version.isEmpty()) {
       for (var product : products(named)) {
+        var reported = suppliedVersion(product, brand).orElse(version);
         branded.add(
             SchemaHistory.entry(product.id()),
-            SchemaHistory.toBake(product.id(), version, since, lastFields.get(product.id())));
+            SchemaHistory.toBake(product.id(), reported, since, lastFields.get(product.id())));
       }
     }
+  }
+
+  /**
+   * Returns the version that {@code --release} supplies to a short profile, in the form that a
+   * message can have. Empty for any other profile, and if the setting {@code version} is baked in.
+   */
+  private Optional<String> suppliedVersion(Profile product, Map<String, String> brand) {
+    if (!product.isShort() || brand.containsKey("version") || Typed.text(release).isEmpty()) {
+      return Optional.empty();
+    }
+    var version = VersionText.find(Typed.text(release));
+    if (version.isEmpty() && !product.message().containsKey("version")) {
+      throw usageError("--release is not a version such as 2.4.1");
+    }
+    return version;
   }
 
   /** Returns a one-line summary of the jar's setting keys, profiles and signature. */

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.instrument.HookLine;
 import dev.usagetelemetry.instrument.HookLineWriter;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileHeaderWriter;
 import java.io.ByteArrayOutputStream;
@@ -171,7 +172,11 @@ final class BrandedJar {
         }
       }
       for (var profile : addedProfiles.values()) {
-        profile.hooks().forEach(hook -> index.add(HookLineWriter.write(hook)));
+        var isShort = profile.isShort();
+        for (var hook : profile.hooks()) {
+          var showsProduct = !isShort || hook.meaning() == Hook.Meaning.PRESENT;
+          index.add(showsProduct ? HookLineWriter.write(hook) : HookLineWriter.writeShared(hook));
+        }
       }
       return index;
     }

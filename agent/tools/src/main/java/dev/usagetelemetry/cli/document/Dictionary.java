@@ -195,6 +195,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       case STARTED -> slot + ", the server has started";
       case STOPPING -> "the server is stopping";
       case CONFIGURATION -> "an application's configuration, searched only for opt-outs";
+      case PRESENT -> slot + ", the product is in this JVM";
       case NOTHING -> slot;
     };
   }

@@ -8,6 +8,7 @@ import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.schedule.Schedule;
 import dev.usagetelemetry.settings.BadSetting;
@@ -15,6 +16,8 @@ import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -50,7 +53,11 @@ public record Processing(
 
   /** Describes the processing for a profile with the settings of the running jar. */
   public static Processing of(Profile profile, VendorFacts facts) throws BadSetting {
-    return of(profile, Brand.read(), facts);
+    try {
+      return of(profile.withVersion(Profiles.releaseOf(profile)), Brand.read(), facts);
+    } catch (IOException unreadableJar) {
+      throw new UncheckedIOException(unreadableJar);
+    }
   }
 
   public static Processing of(Profile read, Map<String, String> brand, VendorFacts facts)
