@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -92,6 +93,9 @@ public final class Answers {
     // Listing the ignored settings also rereads the system properties, so that an opt-out which the
     // server has just set counts.
     writeIgnored(context.ignoredSettings(), answer);
+    if (question.equals("explain")) {
+      givenHooks(answer);
+    }
     if (server == null) {
       if (DormantAnswer.countsAnyServer(context.settings())) {
         answer.writeBooleanProperty(DormantAnswer.UNKNOWN_SERVERS, true);
@@ -100,16 +104,16 @@ public final class Answers {
     }
     var profile = context.profiles().get(server.profile());
     answer.writeStringProperty("product", profile.product());
+    answer.writeStringProperty("profile", profile.id());
     if (!question.equals("status")) {
       preview(
           status == null ? new Reporting(context, server, profile.header()) : status.reporting(),
           answer);
     }
     if (question.equals("explain")) {
-      answer.writeStringProperty("profile", profile.id());
       answer.writeStringProperty("rank", lower(profile.rank()));
       others(server, answer);
-      hooks(server, profile, answer);
+      hooks("hooks", server, profile, answer);
     }
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
@@ -191,7 +195,22 @@ public final class Answers {
     writeTexts("others", others, answer);
   }
 
-  private void hooks(Server server, Profile profile, JsonGenerator answer) {
+  /** Writes the state of each hook of the operator's or the vendor's profiles, whoever reports. */
+  private void givenHooks(JsonGenerator answer) throws IOException {
+    var ids = new TreeSet<>(context.profiles().customIds());
+    ids.addAll(context.settings().brandedFor());
+    answer.writeObjectPropertyStart("givenHooks");
+    for (var id : ids) {
+      hooks(
+          id,
+          context.servers().getOrDefault(id, new Server(id)),
+          context.profiles().get(id),
+          answer);
+    }
+    answer.writeEndObject();
+  }
+
+  private void hooks(String key, Server server, Profile profile, JsonGenerator answer) {
     var hooks = new TreeMap<String, String>();
     var loaded = new InstrumentedClasses(context.instrumentation()).loaded();
     var overloads = new Overloads(List.of(loaded));
@@ -199,7 +218,7 @@ public final class Answers {
       var hint = server.hasCaptured(hook) ? "" : overloads.describeOthers(hook);
       hooks.put(hook.describe(), new HookStates(server).of(hook) + hint);
     }
-    writeTexts("hooks", hooks, answer);
+    writeTexts(key, hooks, answer);
   }
 
   private static void consent(TelemetryStatus status, JsonGenerator answer) {

@@ -16,7 +16,7 @@ import tools.jackson.core.json.JsonFactory;
 /**
  * Answers the command line for an agent that has seen no server, without starting the agent. It
  * reads the settings, so that the command line recommends none that is already set, and can name
- * those that were set too late to apply.
+ * those that are invalid or ignored.
  */
 public final class DormantAnswer implements BiFunction<String, Map<String, String>, String> {
 
@@ -39,12 +39,13 @@ public final class DormantAnswer implements BiFunction<String, Map<String, Strin
   public String apply(String arguments, Map<String, String> properties) {
     var text = new StringWriter();
     try (var answer = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
-      answer.writeStartObject().writeStringProperty("state", AgentState.DORMANT.token());
+      answer.writeStartObject();
       try {
         var inPremain = new ProcessValues.OfThisProcess(properties);
         write(Settings.read(arguments, inPremain, Brand.read()), answer);
-      } catch (BadSetting reportedOnceAServerIsSeen) {
-        // If a setting is invalid, the answer to the command line holds only the state "dormant".
+      } catch (BadSetting invalid) {
+        answer.writeStringProperty("state", AgentState.OFF.token());
+        answer.writeStringProperty("why", invalid.getMessage());
       }
       answer.writeEndObject();
     }
@@ -52,6 +53,7 @@ public final class DormantAnswer implements BiFunction<String, Map<String, Strin
   }
 
   private static void write(Settings settings, JsonGenerator answer) {
+    answer.writeStringProperty("state", AgentState.DORMANT.token());
     if (countsAnyServer(settings)) {
       answer.writeBooleanProperty(UNKNOWN_SERVERS, true);
     }

@@ -69,6 +69,7 @@ public enum LogLine {
   SETTING_OF_A_COPY(
       Form.NOTE,
       "setting {KEY} in {PLACE} has no effect, since that copy does not report. Use the environment variable {VARIABLE} instead"),
+  MISSPELLED_SETTING(Form.NOTE, "{NAME} is not a setting. Did you mean {SETTING}?"),
   PROFILE_REPEATED(
       Form.NOTE, "profile {FILE} replaces another one of yours with the same id: {ID}"),
   USELESS_POLICY_ITEM(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,13 @@ public final class Statements {
    */
   static final String POLICY = "policy";
 
+  /** The key of the variable {@code USAGE_TELEMETRY_DISABLED}, which premain reads. */
+  static final String DISABLED = "disabled";
+
   private final List<Statement> all = new ArrayList<>();
   private final List<LogText> notes = new ArrayList<>(0);
   private final String arguments;
+  private @Nullable List<LogText> misspelled;
 
   /**
    * Reads every source of settings.
@@ -141,6 +146,51 @@ public final class Statements {
   /** Returns warnings about mistakes in the settings that do not keep the agent off. */
   public List<LogText> notes() {
     return notes;
+  }
+
+  /**
+   * Returns a log line for each variable or property that is evidently a misspelled setting. The
+   * first call finds them, so that a starting server does not wait for the search.
+   */
+  public synchronized List<LogText> misspelled(ProcessValues process) {
+    if (misspelled == null) {
+      misspelled = new ArrayList<>(0);
+      try {
+        addMisspelled(process.variables(), true, misspelled);
+        addMisspelled(process.properties(), false, misspelled);
+      } catch (RuntimeException unreadable) {
+        // The package consent reports an unreadable source, which counts as an opt-out.
+      }
+    }
+    return misspelled;
+  }
+
+  private static void addMisspelled(Set<String> names, boolean areVariables, List<LogText> to) {
+    for (String name : names) {
+      String typed = Key.spelling(name);
+      // This rough test saves most servers from loading the class that compares names.
+      if ((typed.startsWith("usage") || typed.contains("telemetry"))
+          && !isRead(name, areVariables)) {
+        LogText line = MisspelledSettings.lineFor(name, areVariables);
+        if (line != null) {
+          to.add(line);
+        }
+      }
+    }
+  }
+
+  private static boolean isRead(String name, boolean isVariable) {
+    // Windows ignores the case of a variable's name.
+    String exact = isVariable && File.separatorChar == '\\' ? name.toUpperCase(Locale.ROOT) : name;
+    List<String> keys = new ArrayList<>(Key.all());
+    keys.add(POLICY);
+    keys.add(DISABLED);
+    for (String key : keys) {
+      if (exact.equals(isVariable ? Key.variableOf(key) : Key.propertyOf(key))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns a copy of all settings that were read, including overruled ones. */

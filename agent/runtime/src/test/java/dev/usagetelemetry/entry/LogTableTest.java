@@ -221,6 +221,9 @@ class LogTableTest {
           inLog(
               "The agent is [attached twice](troubleshooting.md#the-agent-is-attached-twice),"
                   + " and the copy that does not report can only restrict.");
+      case MISSPELLED_SETTING ->
+          inLog(
+              "The name of an environment variable or a system property is misspelled. The agent ignores its value.");
       case PROFILE_REPEATED ->
           onStandardError("The last profile counts. Remove the other profile.");
       case USELESS_POLICY_ITEM ->
