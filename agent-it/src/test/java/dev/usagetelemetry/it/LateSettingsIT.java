@@ -87,7 +87,7 @@ class LateSettingsIT {
       process.awaitOnConsole("started");
 
       assertThat(AgentTool.in(directory).run("status", process.pidOfJvm()).out())
-          .contains("Others count only with USAGE_TELEMETRY_UNKNOWN_SERVERS=true")
+          .contains("USAGE_TELEMETRY_PRODUCT=NAME or USAGE_TELEMETRY_UNKNOWN_SERVERS=true")
           .contains("Ignored    setting unknown-servers in the system properties has no effect");
       assertThat(process.err()).doesNotContain("Usage telemetry");
     }

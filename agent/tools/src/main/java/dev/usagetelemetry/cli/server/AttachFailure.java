@@ -14,6 +14,10 @@ final class AttachFailure {
 
   private static final Pattern LAUNCHER = Pattern.compile("(?i).*[/\\\\](javaw?|jsvc)(\\.exe)?");
 
+  static final String WITH_ONLY_A_JRE =
+      "If the server's container has only a JRE, use a JDK outside it, with the process id of the"
+          + " host, and with a copy of the jar at the same path as in the container";
+
   private AttachFailure() {}
 
   /**
@@ -32,9 +36,27 @@ final class AttachFailure {
     }
     var maps = proc.resolve("maps");
     if (holds(maps, "/")) {
-      return holds(maps, "libjvm.so") ? "" : "it is not a JVM";
+      return reasonInLibraries(textOf(maps), System.getProperty("java.vm.name", ""));
     }
     return isKnownAsJvm(pid) ? "" : "it is not known to be a JVM that allows attaching";
+  }
+
+  /**
+   * Returns why we must not attach to a process with these libraries, or an empty string. OpenJ9
+   * and HotSpot have different protocols, and HotSpot's signal makes OpenJ9 write a dump.
+   *
+   * @param maps the text of {@code /proc/PID/maps}
+   * @param ownVm the name of the JVM that runs this command
+   */
+  static String reasonInLibraries(String maps, String ownVm) {
+    var isOpenJ9 = maps.contains("/libj9vm");
+    if (!isOpenJ9 && !maps.contains("libjvm.so")) {
+      return "it is not a JVM";
+    }
+    var kind = isOpenJ9 ? "OpenJ9" : "HotSpot";
+    return isOpenJ9 == ownVm.contains("J9")
+        ? ""
+        : "it runs on " + kind + "; run this command with a JDK that has " + kind + " too";
   }
 
   /**
@@ -51,7 +73,7 @@ final class AttachFailure {
   static String reasonAfterAttaching(String pid, Path jar) {
     var root = Path.of("/proc", pid, "root");
     return Files.isDirectory(root) && !Files.exists(Path.of(root.toString(), jar.toString()))
-        ? "it cannot see " + jar + "; run this command inside its container"
+        ? "it cannot see " + jar + "; run this command inside its container. " + WITH_ONLY_A_JRE
         : "it must be a JVM that allows attaching, and its user must be able to read " + jar;
   }
 
@@ -73,10 +95,14 @@ final class AttachFailure {
   }
 
   private static boolean holds(Path file, String text) {
+    return textOf(file).contains(text);
+  }
+
+  private static String textOf(Path file) {
     try {
-      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(text);
+      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
     } catch (IOException notReadable) {
-      return false;
+      return "";
     }
   }
 }

@@ -69,7 +69,8 @@ final class Attachment {
    */
   private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {
-      throw new Command.Failed(MissingModule.message(ATTACHING));
+      throw new Command.Failed(
+          MissingModule.message(ATTACHING) + ". " + AttachFailure.WITH_ONLY_A_JRE);
     }
     throwIfUnreachable(AttachFailure.reasonBeforeAttaching(pid));
     try {
