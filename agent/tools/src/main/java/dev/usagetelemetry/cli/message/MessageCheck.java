@@ -28,7 +28,11 @@ final class MessageCheck {
    * @throws NotAMessage if the bytes are not a message. The reason quotes no value.
    */
   static JsonNode read(byte[] body) throws NotAMessage {
-    if (!(parse(body) instanceof ObjectNode message)) {
+    return checked(parse(body));
+  }
+
+  static JsonNode checked(JsonNode json) throws NotAMessage {
+    if (!(json instanceof ObjectNode message)) {
       throw new NotAMessage("not a JSON object");
     }
     shortenVersions(message);
@@ -60,7 +64,7 @@ final class MessageCheck {
     }
   }
 
-  private static JsonNode parse(byte[] body) throws NotAMessage {
+  static JsonNode parse(byte[] body) throws NotAMessage {
     try {
       return STRICT.readTree(body);
     } catch (JacksonException malformed) {

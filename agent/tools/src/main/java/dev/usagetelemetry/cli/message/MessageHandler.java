@@ -6,19 +6,21 @@ import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
 import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
+import static java.net.HttpURLConnection.HTTP_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.usagetelemetry.model.Format;
 import java.io.IOException;
 import java.util.List;
 
 /**
  * Handles the HTTP requests of the command {@code receive}. It stores nothing about the sender.
  *
- * <p>It answers 204 to a message, 400 with the reason to any other body, 403 to a browser that
- * posts from another site's page, 405 to other methods than POST, 413 to a body of more than 64
- * KiB, and 500 if the message could not be written.
+ * <p>It answers 204 to a message (200 in OTLP, which demands that), 400 with the reason to any
+ * other body, 403 to a browser that posts from another site's page, 405 to other methods than POST,
+ * 413 to a body of more than 64 KiB, and 500 if the message could not be written.
  */
 final class MessageHandler implements HttpHandler {
 
@@ -61,8 +63,13 @@ final class MessageHandler implements HttpHandler {
       return;
     }
     try {
-      sink.accept(MessageCheck.read(body));
-      answer(exchange, HTTP_NO_CONTENT, "");
+      var envelope = Envelope.of(MessageCheck.parse(body));
+      sink.accept(MessageCheck.checked(envelope.content()));
+      if (envelope.format() == Format.OTLP) {
+        answer(exchange, HTTP_OK, "{}");
+      } else {
+        answer(exchange, HTTP_NO_CONTENT, "");
+      }
     } catch (MessageCheck.NotAMessage refused) {
       answer(exchange, HTTP_BAD_REQUEST, refused.getMessage() + "\n");
     } catch (IOException unwritten) {
@@ -70,10 +77,13 @@ final class MessageHandler implements HttpHandler {
     }
   }
 
-  private static void answer(HttpExchange exchange, int status, String reason) throws IOException {
-    var bytes = reason.getBytes(UTF_8);
+  private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+    var bytes = body.getBytes(UTF_8);
     if (bytes.length > 0) {
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+      exchange
+          .getResponseHeaders()
+          .set(
+              "Content-Type", status == HTTP_OK ? "application/json" : "text/plain; charset=utf-8");
     }
     // The JDK's HTTP server takes the length -1 to mean "no body".
     exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);

@@ -52,6 +52,32 @@ class MessageReceiverTest {
             """);
   }
 
+  @Test
+  void takes_the_message_out_of_a_cloud_event() throws Exception {
+    var event = "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/a\",\"data\":" + MESSAGE + "}";
+
+    assertThat(request("POST", "", event)).startsWith("HTTP/1.1 204");
+    assertThat(file).content(UTF_8).isEqualTo(MESSAGE + "\n");
+  }
+
+  @Test
+  void takes_the_message_out_of_an_otlp_record_and_checks_it_like_any_other() throws Exception {
+    var logs =
+        """
+        {"resourceLogs": [{"scopeLogs": [{"logRecords": [{"body": {"kvlistValue": {"values": [
+          {"key": "version", "value": {"stringValue": "1.0"}},
+          {"key": "cluster", "value": {"kvlistValue": {"values": [
+            {"key": "size", "value": {"intValue": "3"}},
+            {"key": "tls", "value": {"boolValue": false}}]}}}]}}}]}]}]}
+        """;
+
+    assertThat(request("POST", "", logs)).startsWith("HTTP/1.1 200").endsWith("{}");
+    assertThat(request("POST", "", logs.replace("1.0", "free text"))).startsWith("HTTP/1.1 400");
+    assertThat(request("POST", "", logs.replace("3", "many"))).startsWith("HTTP/1.1 400");
+    assertThat(request("POST", "", "{\"resourceLogs\": []}")).startsWith("HTTP/1.1 400");
+    assertThat(file).content(UTF_8).isEqualTo(MESSAGE.replace("3", "3,\"tls\":false") + "\n");
+  }
+
   /** The size is that of the body, which has blanks after the message. */
   @ParameterizedTest
   @CsvSource({
