@@ -63,8 +63,11 @@ class RenamedMembersIT {
     var profile = Files.readString(VendorServer.profile("event-store"));
     var store = ClassFiles.in(List.of(Built.jar("event-store.jar")));
     var members = new TreeSet<String>();
-    store.shapes().forEach(shape -> members.addAll(shape.fields().keySet()));
-    store.shapes().forEach(shape -> shape.methods().forEach(method -> members.add(method.name())));
+    for (var className : store.names()) {
+      var shape = store.find(className).orElseThrow();
+      members.addAll(shape.fields().keySet());
+      shape.methods().forEach(method -> members.add(method.name()));
+    }
     // Enums declare values(), but the profile calls that of a map.
     members.remove("values");
     members.removeIf(

@@ -59,7 +59,7 @@ final class CaptureCheck {
    */
   private static List<Hook> otherStarts(String slot, Profile profile) {
     return profile.hooks().stream()
-        .filter(hook -> hook.meaning() == Hook.Meaning.STARTED && !hook.slot().equals(slot))
+        .filter(hook -> revealsServer(hook) && !hook.slot().equals(slot))
         .filter(hook -> hook.requiredSlot().isEmpty())
         .toList();
   }
@@ -68,7 +68,7 @@ final class CaptureCheck {
     var where = "capture." + slot;
     var without = lackingAll(hooks);
     var starts =
-        hooks.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STARTED)
+        hooks.stream().anyMatch(hook -> revealsServer(hook))
             && lackingAll(otherStarts).stream().anyMatch(without::contains);
     var misled = misled(where, hooks);
     var refused =
@@ -147,6 +147,7 @@ final class CaptureCheck {
                 other ->
                     hasSameJob(hook, other)
                         || (hook.meaning() != Hook.Meaning.NOTHING
+                            && hook.meaning() != Hook.Meaning.PRESENT
                             && other.meaning() == hook.meaning()))
             .filter(other -> !isNowhere(other))
             .toList();
@@ -169,6 +170,11 @@ final class CaptureCheck {
     return condition != null && condition.kind() == Hook.Condition.Kind.CAPTURED
         ? List.of(hook.requiredSlot(), condition.operand())
         : List.of(hook.requiredSlot());
+  }
+
+  /** Returns whether a hook is a start, or shows the product of a profile that has no start. */
+  private static boolean revealsServer(Hook hook) {
+    return hook.meaning() == Hook.Meaning.STARTED || hook.meaning() == Hook.Meaning.PRESENT;
   }
 
   private static boolean isUntil(Hook hook) {

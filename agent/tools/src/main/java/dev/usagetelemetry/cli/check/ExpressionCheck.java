@@ -71,6 +71,9 @@ final class ExpressionCheck {
         .forEach(
             what ->
                 findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
+    noted(all, each -> each.ofSubclasses)
+        .distinct()
+        .forEach(what -> findings.add(Finding.note(where, what + ", but a subclass may have it")));
     // Collect the members that are tested with "exists" and are missing, once for each version of
     // the server that lacks them.
     var never = noted(all, each -> each.testedWithExists).toList();

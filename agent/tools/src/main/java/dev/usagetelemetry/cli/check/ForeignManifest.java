@@ -38,8 +38,8 @@ final class ForeignManifest {
 
   private static boolean areInTwoJars(Hook one, Hook other, ClassFiles classes) {
     var path = classes.path();
-    return path.classes().containsKey(one.className())
-        && path.classes().containsKey(other.className())
+    return classes.has(one.className())
+        && classes.has(other.className())
         && !path.jarOf(one.className()).equals(path.jarOf(other.className()));
   }
 }

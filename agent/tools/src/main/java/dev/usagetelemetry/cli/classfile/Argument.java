@@ -11,11 +11,13 @@ public record Argument(JavaType type, @Nullable Object literal) {
 
   /**
    * Returns whether the agent could pass this argument for a parameter of this type. An argument
-   * that is not a literal always fits, because its class is known only at run time.
+   * that is neither a literal nor a class always fits, because its class is known only at run time.
    */
   boolean fits(JavaType parameter, ClassFiles classes) {
-    if (literal == null || parameter.isUnknown()) {
+    if (parameter.isUnknown()) {
       return true;
+    } else if (literal == null) {
+      return !type.name().equals("java.lang.Class") || classes.isA(type.name(), parameter.name());
     } else if (literal instanceof String text) {
       return classes.isA("java.lang.String", parameter.name())
           || new ListedValues(classes).constants(parameter).contains(text);

@@ -5,6 +5,7 @@ import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.NearestKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +26,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassFiles {
 
+  /** The first four bytes of every class file. */
+  private static final int MAGIC = 0xCAFEBABE;
+
+  /** The position of a class file's major version: JVMS 4.1. */
+  private static final int VERSION_OFFSET = 6;
+
+  private static final short NEWEST_KNOWN_VERSION = Opcodes.V27;
+
   private final ClassPath path;
-  private final Map<String, byte[]> bytes;
+  private final FileContents bytes;
   private final Map<String, Optional<ClassShape>> shapes = new HashMap<>();
   private final Map<String, Optional<ClassCode>> codes = new HashMap<>();
-  private final Map<String, Boolean> anyHasField = new HashMap<>();
-  private final Map<String, Boolean> anyHasMethod = new HashMap<>();
+  private final Set<String> fieldNames = new HashSet<>();
+  private final Set<String> methodNames = new HashSet<>();
   private final Map<String, List<String>> subtypes = new HashMap<>();
   private final Map<String, List<ClassShape>> above = new HashMap<>();
 
@@ -53,35 +63,57 @@ public final class ClassFiles {
   }
 
   public boolean isEmpty() {
-    return bytes.isEmpty();
+    return names().isEmpty();
   }
 
   /** Returns the names of the server's own classes, without the JDK's. */
   public Set<String> names() {
-    return bytes.keySet();
+    return bytes.names();
   }
 
-  public Stream<ClassShape> shapes() {
-    return names().stream().flatMap(name -> find(name).stream());
+  /** Returns whether the server's jars or folders have this class. */
+  public boolean has(String name) {
+    return names().contains(name);
   }
 
   public boolean hasField(String name) {
-    return anyHasField.computeIfAbsent(
-        name, any -> shapes().anyMatch(shape -> shape.fields().containsKey(name)));
+    indexMembers();
+    return fieldNames.contains(name);
   }
 
   public boolean hasMethod(String name) {
-    return anyHasMethod.computeIfAbsent(
-        name,
-        any ->
-            shapes()
-                .flatMap(shape -> shape.methods().stream())
-                .anyMatch(method -> method.name().equals(name)));
+    indexMembers();
+    return methodNames.contains(name);
+  }
+
+  /** Collects only the members' names, because the shapes of all classes would fill the heap. */
+  private void indexMembers() {
+    if (methodNames.isEmpty()) {
+      for (var name : names()) {
+        var shape = read(name, ClassShape::read).orElseThrow();
+        fieldNames.addAll(shape.fields().keySet());
+        shape.methods().forEach(method -> methodNames.add(method.name()));
+      }
+    }
   }
 
   /** Returns the bytes of one of the server's own classes. It is empty for a JDK class. */
-  public Optional<byte[]> classFile(String name) {
-    return Optional.ofNullable(bytes.get(name));
+  Optional<byte[]> classFile(String name) {
+    return bytes.get(name).map(ClassFiles::withKnownVersion);
+  }
+
+  /**
+   * Returns the classes that one of the server's classes mentions in its code, its signatures or
+   * its annotations. The set is empty for any other class.
+   */
+  public Set<String> mentionedBy(String name) {
+    return has(name) ? read(name, MentionedClasses::in).orElseThrow() : Set.of();
+  }
+
+  /** Returns whether a class exists, and is neither abstract nor an interface. */
+  public boolean isConcrete(String name) {
+    return read(name, file -> (new ClassReader(file).getAccess() & Opcodes.ACC_ABSTRACT) == 0)
+        .orElse(false);
   }
 
   public Optional<ClassShape> find(String name) {
@@ -95,34 +127,52 @@ public final class ClassFiles {
   }
 
   private <T> Optional<T> read(String name, Function<byte[], T> reader) {
-    var own = bytes.get(name);
+    var own = bytes.get(name).orElse(null);
     if (own != null) {
       try {
-        return Optional.of(reader.apply(own));
-      } catch (RuntimeException damaged) {
+        return Optional.of(reader.apply(withKnownVersion(own)));
+      } catch (RuntimeException unreadable) {
+        var why = isNewer(own) ? " is too new for this release of the agent" : " is damaged";
         throw new UncheckedIOException(
-            new IOException("the class file of " + name + " is damaged", damaged));
+            new IOException("the class file of " + name + why, unreadable));
       }
     }
     var file = name.replace('.', '/') + ".class";
     try (var in = ClassLoader.getSystemResourceAsStream(file)) {
       return in == null || !isOfTheJdk(name)
           ? Optional.empty()
-          : Optional.of(reader.apply(in.readAllBytes()));
+          : Optional.of(reader.apply(withKnownVersion(in.readAllBytes())));
     } catch (IOException unreadable) {
       return Optional.empty();
     }
   }
 
+  /**
+   * Gives a class file of a future Java a version number that ASM accepts. Most releases of Java
+   * change nothing else in the format.
+   */
+  private static byte[] withKnownVersion(byte[] classFile) {
+    return isNewer(classFile)
+        ? ByteBuffer.wrap(classFile.clone()).putShort(VERSION_OFFSET, NEWEST_KNOWN_VERSION).array()
+        : classFile;
+  }
+
+  private static boolean isNewer(byte[] classFile) {
+    var header = ByteBuffer.wrap(classFile);
+    return classFile.length >= VERSION_OFFSET + Short.BYTES
+        && header.getInt(0) == MAGIC
+        && header.getShort(VERSION_OFFSET) > NEWEST_KNOWN_VERSION;
+  }
+
   /** Returns a hint such as " (did you mean a.B?)" for a missing class, or an empty string. */
   public String suggestName(String missing) {
     var simple = missing.substring(missing.lastIndexOf('.') + 1);
-    for (var name : bytes.keySet()) {
+    for (var name : names()) {
       if (name.endsWith("." + simple)) {
         return " (did you mean " + name + "?)";
       }
     }
-    var near = NearestKey.find(missing, bytes.keySet());
+    var near = NearestKey.find(missing, names());
     return near == null ? "" : " (did you mean " + near + "?)";
   }
 
@@ -133,7 +183,7 @@ public final class ClassFiles {
   public @Nullable String nested(String missing) {
     for (var at = missing.lastIndexOf('.'); at > 0; at = missing.lastIndexOf('.', at - 1)) {
       var name = missing.substring(0, at) + "$" + missing.substring(at + 1).replace('.', '$');
-      if (bytes.containsKey(name)) {
+      if (has(name)) {
         return name;
       }
     }
@@ -145,7 +195,7 @@ public final class ClassFiles {
    * server's own jars does not.
    */
   public boolean isJdk(String name) {
-    return !bytes.containsKey(name) && JdkReaders.isJdk(name);
+    return !has(name) && JdkReaders.isJdk(name);
   }
 
   private static boolean isOfTheJdk(String name) {
@@ -209,15 +259,10 @@ public final class ClassFiles {
   /** Returns all direct and indirect subtypes of a class among the server's own classes. */
   public Set<String> subtypesOf(String name) {
     if (subtypes.isEmpty()) {
-      for (var each : bytes.keySet()) {
-        find(each)
-            .ifPresent(
-                shape ->
-                    shape
-                        .supers()
-                        .forEach(
-                            above ->
-                                subtypes.computeIfAbsent(above, x -> new ArrayList<>()).add(each)));
+      for (var each : names()) {
+        for (var supertype : read(each, ClassShape::supersIn).orElseThrow()) {
+          subtypes.computeIfAbsent(supertype, any -> new ArrayList<>()).add(each);
+        }
       }
     }
     var all = new HashSet<String>();

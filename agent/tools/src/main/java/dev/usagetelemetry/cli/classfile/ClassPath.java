@@ -24,23 +24,28 @@ import java.util.zip.ZipInputStream;
 /**
  * The class files, properties files and manifests of one version of a server, read from folders,
  * jars and nested jars.
- *
- * @param classes the bytes of each class file, by class name
- * @param jars the jar that each class came from, by class name
  */
-public record ClassPath(
-    Map<String, byte[]> classes, Map<String, byte[]> properties, Map<String, Jar> jars) {
+public final class ClassPath {
 
   private static final String CLASS = ".class";
   private static final String PROPERTIES = ".properties";
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
+
+  /** A small share of the heap, because {@code check} holds several versions at once. */
+  private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 12;
+
+  private final FileContents classes = new FileContents(MAX_HEAP_BYTES);
+  private final FileContents properties = new FileContents(MAX_HEAP_BYTES);
+  private final Map<String, Jar> jarsByClass = new HashMap<>();
+
+  private ClassPath() {}
 
   /**
    * Reads the class files, properties files and manifests from these jars and folders, including
    * jars at any depth in a folder.
    */
   static ClassPath of(List<Path> places) throws IOException {
-    var path = new ClassPath(new HashMap<>(), new HashMap<>(), new HashMap<>());
+    var path = new ClassPath();
     for (var place : places) {
       path.add(place);
     }
@@ -78,13 +83,17 @@ public record ClassPath(
     return places;
   }
 
+  FileContents classes() {
+    return classes;
+  }
+
   /** Returns the jar that a class came from, or a placeholder if it came from a folder. */
   public Jar jarOf(String className) {
-    return jars.getOrDefault(className, Jar.NOT_BUILT_YET);
+    return jarsByClass.getOrDefault(className, Jar.NOT_BUILT_YET);
   }
 
   public Optional<Properties> properties(String path) {
-    return Optional.ofNullable(properties.get(path)).map(ClassPath::entriesOf);
+    return properties.get(path).map(ClassPath::entriesOf);
   }
 
   private static Properties entriesOf(byte[] content) {
@@ -163,18 +172,17 @@ public record ClassPath(
    * Adds a class or a properties file. As in a running server, the first one of a name wins.
    * Classes below {@code META-INF/}, which are for newer JDKs, are skipped.
    */
-  private void add(String file, byte[] content, Jar jar) {
+  private void add(String file, byte[] content, Jar jar) throws IOException {
     var path = file.replaceFirst("^(BOOT-INF|WEB-INF)/classes/", "");
     if (path.endsWith(PROPERTIES)) {
-      properties.putIfAbsent(path, content);
+      properties.add(path, content);
       if (jar.isBuilt() && path.endsWith("/pom.properties")) {
         jar.addProperties(path, entriesOf(content));
       }
     } else if (!path.startsWith("META-INF/")) {
       var name = path.substring(0, path.length() - CLASS.length()).replace('/', '.');
-      if (classes.putIfAbsent(name, content) == null) {
-        jars.put(name, jar);
-      }
+      classes.add(name, content);
+      jarsByClass.putIfAbsent(name, jar);
     }
   }
 }

@@ -1,13 +1,14 @@
 package dev.usagetelemetry.cli.classfile;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.AnnotationVisitor;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.FieldVisitor;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record ClassShape(
     String name,
     boolean isInterface,
+    List<String> annotations,
     List<String> formals,
     List<String> supers,
     Map<String, String> fields,
@@ -65,6 +67,20 @@ public record ClassShape(
     }
   }
 
+  /** Returns whether the full name of one of the class's annotations matches this pattern. */
+  public boolean isAnnotated(String pattern) {
+    return annotations.stream().anyMatch(annotation -> annotation.matches(pattern));
+  }
+
+  /** Reads only the superclass and the direct interfaces, which is much faster than all members. */
+  static List<String> supersIn(byte[] classFile) {
+    var header = new ClassReader(classFile);
+    return Stream.concat(
+            Stream.ofNullable(header.getSuperName()), Stream.of(header.getInterfaces()))
+        .map(name -> name.replace('/', '.'))
+        .toList();
+  }
+
   static ClassShape read(byte[] classFile) {
     var reader = new Reader();
     new ClassReader(classFile)
@@ -72,6 +88,7 @@ public record ClassShape(
     return new ClassShape(
         reader.name,
         reader.isInterface,
+        reader.annotations,
         reader.formals,
         reader.supers,
         reader.fields,
@@ -83,9 +100,10 @@ public record ClassShape(
   private static final class Reader extends ClassVisitor {
     private String name = "";
     private boolean isInterface;
+    private final List<String> annotations = new ArrayList<>();
     private final List<String> formals = new ArrayList<>();
     private final List<String> supers = new ArrayList<>();
-    private final Map<String, String> fields = new HashMap<>();
+    private final Map<String, String> fields = new LinkedHashMap<>();
     private final Set<String> staticFields = new HashSet<>();
     private final List<String> constants = new ArrayList<>();
     private final List<Method> methods = new ArrayList<>();
@@ -115,6 +133,12 @@ public record ClassShape(
       if (signature != null) {
         formals.addAll(Signature.parameters(signature));
       }
+    }
+
+    @Override
+    public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+      annotations.add(Type.getType(descriptor).getClassName());
+      return null;
     }
 
     @Override

@@ -135,6 +135,16 @@ public final class DeclaredMembers {
             && (arguments > 0 || field(of, name).isEmpty()));
   }
 
+  /** Returns whether a type declares or inherits the field or method that this step names. */
+  public boolean declares(JavaType type, Expr step) {
+    return classes.withSupers(type.each().name()).stream()
+        .anyMatch(
+            shape ->
+                step instanceof Expr.Call call
+                    ? declares(shape, call.method(), call.arguments().size())
+                    : shape.fields().containsKey(((Expr.Field) step).name()));
+  }
+
   private static boolean declares(ClassShape shape, String name, int arguments) {
     return shape.methods().stream()
         .anyMatch(method -> method.name().equals(name) && method.parameterCount() == arguments);
@@ -171,6 +181,12 @@ public final class DeclaredMembers {
     // The only JDK field that a profile may read is EventObject.source.
     var name = ((Expr.Field) step).name();
     return name.equals("source") || classes.hasField(name);
+  }
+
+  /** Returns whether the class files have a concrete class of this type. */
+  public boolean hasImplementation(JavaType type) {
+    return classes.isConcrete(type.name())
+        || classes.subtypesOf(type.name()).stream().anyMatch(classes::isConcrete);
   }
 
   public List<String> overloads(JavaType of, String name) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.jar.Attributes;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,8 @@ public final class Jar {
    * @param path the path of that file in the jar
    */
   public record MavenArtifact(String path, String group, String name, String version) {}
+
+  private static final Pattern RELEASE = Pattern.compile("-v?([0-9]+(\\.[0-9]+)+)");
 
   private final String name;
   private final Attributes manifest = new Attributes();
@@ -72,15 +75,24 @@ public final class Jar {
   }
 
   /**
-   * Returns the product name from the manifest's title attributes, or empty if none looks like a
-   * short, capitalized name.
+   * Returns the file's name up to its version, such as {@code shop} for {@code shop-1.2-all.jar}.
    */
-  public Optional<String> title() {
-    // The pattern rejects an artifact id and an unresolved ${variable}, which Maven builds often
-    // write there.
+  public String baseName() {
+    return name.replaceFirst("([-_]v?[0-9]+(\\..*|-.*)?)?\\.[jw]ar$", "");
+  }
+
+  /** Returns the numbers of the version in the file's name, or else in the manifest. */
+  public Optional<String> release() {
+    return Stream.of(name, "-" + entry("Implementation-Version").orElse(""))
+        .flatMap(text -> RELEASE.matcher(text).results())
+        .map(found -> found.group(1))
+        .findFirst();
+  }
+
+  /** Returns the manifest's titles, except for sentences and unresolved variables. */
+  public Stream<String> titles() {
     return Stream.of("Implementation-Title", "Bundle-Name", "Specification-Title")
         .flatMap(key -> entry(key).stream())
-        .filter(title -> title.matches("[A-Z][A-Za-z0-9 .:_-]{1,39}"))
-        .findFirst();
+        .filter(title -> title.matches("[A-Za-z][A-Za-z0-9 .:_-]{1,39}"));
   }
 }

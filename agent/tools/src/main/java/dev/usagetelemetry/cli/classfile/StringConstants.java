@@ -14,12 +14,12 @@ public final class StringConstants {
   /** Returns those of the wanted strings that occur as a literal in any class. */
   public static Set<String> among(Set<String> wanted, ClassFiles classes) {
     var found = new HashSet<String>();
-    for (var file : classes.path().classes().values()) {
+    for (var name : classes.names()) {
       if (found.size() == wanted.size()) {
         break;
       }
       try {
-        search(new ClassReader(file), wanted, found);
+        search(new ClassReader(classes.classFile(name).orElseThrow()), wanted, found);
       } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
         // Skip a damaged class file. It is reported elsewhere if the profile needs that class.
       }

@@ -62,6 +62,13 @@ final class CallGraph {
         method, call -> isNamed(call, "accept") && call.className().matches(sockets), MAX_DEPTH);
   }
 
+  /** Returns whether a method may keep its thread until the server stops. */
+  boolean mayWait(MethodCode method) {
+    var waiting =
+        "join|a?wait.*|sleep|park|take|acquire|accept|select|receive|read|(read|next)Line";
+    return reaches(method, call -> isNamed(call, waiting), 3);
+  }
+
   private static boolean opensPort(MethodName call) {
     var type = call.className();
     if (type.matches("javax?\\..*ServerSocket.*")) {
@@ -95,8 +102,8 @@ final class CallGraph {
    * Returns the method that a call names, or the implementations of an abstract one. Empty for a
    * call on a JDK class, or if there are too many implementations.
    */
-  Stream<MethodCode> targetsOf(MethodName call) {
-    if (classes.classFile(call.className()).isEmpty()) {
+  private Stream<MethodCode> targetsOf(MethodName call) {
+    if (!classes.has(call.className())) {
       return Stream.empty();
     }
     var inherited = resolve(call.className(), call);
@@ -116,7 +123,7 @@ final class CallGraph {
    * Returns the method that runs if this call is made on an object of the named class; empty if it
    * is abstract or belongs to the JDK.
    */
-  Optional<MethodCode> resolve(String className, MethodName call) {
+  private Optional<MethodCode> resolve(String className, MethodName call) {
     return methodsOf(className).filter(each -> hasSameSignature(each.name(), call)).findFirst();
   }
 
@@ -125,7 +132,7 @@ final class CallGraph {
    */
   Stream<MethodCode> methodsOf(String className) {
     return classes.withSupers(className).stream()
-        .filter(shape -> classes.classFile(shape.name()).isPresent())
+        .filter(shape -> classes.has(shape.name()))
         .flatMap(shape -> classes.code(shape.name()).stream())
         .flatMap(code -> code.methods().stream())
         .filter(MethodCode::hasBody);

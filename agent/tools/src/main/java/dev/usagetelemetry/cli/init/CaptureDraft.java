@@ -2,12 +2,8 @@ package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.bytecode.MethodCode;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.ClassShape;
 import dev.usagetelemetry.cli.init.StartSearch.Evidence;
-import java.util.ArrayList;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
@@ -16,12 +12,7 @@ import net.bytebuddy.jar.asm.Opcodes;
  */
 final class CaptureDraft {
 
-  /**
-   * Matches the names of methods that probably run when the server is up, such as {@code
-   * onStarted}.
-   */
-  private static final Pattern RUNS_WHEN_UP =
-      Pattern.compile("(finish|complete|after|on|notify).*(Init|Start|Ready|Online|Up).*");
+  static final String STARTED = ", \"means\": \"started\"";
 
   private static final int MAX_SUGGESTIONS = 3;
 
@@ -35,6 +26,19 @@ final class CaptureDraft {
     this.classes = classes;
   }
 
+  /** Returns the JSON of one capture. {@code moreKeys} is empty, or begins with a comma. */
+  static String of(String name, String place, String moreKeys) {
+    return "\"%s\": { \"on\": \"%s\"%s }".formatted(name, place, moreKeys);
+  }
+
+  /** Returns the JSON for the server's start, and for its stop if {@code check} accepts that. */
+  String startAndStop() {
+    return stop()
+        .map(stop -> start() + ",\n" + stop)
+        .filter(both -> new DraftCheck(both, classes).acceptsCaptures())
+        .orElseGet(this::start);
+  }
+
   /**
    * Returns the JSON of the profile's hook for the server's start, preceded by any hooks that it
    * depends on.
@@ -42,18 +46,8 @@ final class CaptureDraft {
   String start() {
     var text = new StringBuilder();
     var keys = new StringBuilder(start.isReturned() ? "\"take\": \"return\", " : "");
-    if (start.isElsewhere()) {
-      text.append(
-          """
-          // main starts the server's class %s, which other programs may use too
-          "main": { "on": "entry of %s.main(..)" },
-          """
-              .formatted(start.server().name(), start.named().name()));
-      keys.append("\"after\": \"main\", ");
-    }
     if (start.isConstruction()) {
-      return text
-          + "// no method starts it: is the server up once its constructor returns?\n"
+      return "// no method starts it: is the server up once its constructor returns?\n"
           + started("construction of " + start.server().name() + "(..)", keys);
     }
     var method = start.starts().get(0).method();
@@ -80,29 +74,17 @@ final class CaptureDraft {
             .map(each -> withOverloads(each.method()))
             .distinct()
             .limit(1 + MAX_SUGGESTIONS)
-            .collect(Collectors.toCollection(ArrayList::new));
+            .toList();
     var point = "exit of ";
     String comment;
     if (returnsFuture(method)) {
       comment = "// it returns a future, and the server is up when that completes\n";
     } else if (!start.isReturned() && returnsAtTheEnd(method)) {
       point = "entry of ";
-      comment =
-          "// this method returns only at the end: prefer one that runs once it is up%s\n"
-              .formatted(suggestions());
+      comment = "// this method returns only at the end: prefer one that runs once it is up\n";
     } else {
       comment =
           "// the server is up once this returns; if that is only at the end, use \"entry of\"\n";
-      var inner =
-          start.isElsewhere() || start.isReturned()
-              ? Optional.<InnerStart>empty()
-              : InnerStart.of(method.name().name(), start.server(), classes);
-      if (inner.isPresent()) {
-        places.add(0, inner.get().place());
-        comment +=
-            "// the start method calls this one, and %s calls only this one\n"
-                .formatted(inner.get().caller());
-      }
     }
     if (places.size() > 1) {
       comment += "// likely; or " + String.join(", ", places.subList(1, places.size())) + "\n";
@@ -114,7 +96,7 @@ final class CaptureDraft {
     return "\"server\": { \"on\": \"%s\", %s\"means\": \"started\" }".formatted(on, keys);
   }
 
-  Optional<String> stop() {
+  private Optional<String> stop() {
     var methods = start.isReturned() ? new ServerMethods(start.server(), classes) : starter;
     var stops = new StopSearch(methods, start.methodName()).stops();
     var places =
@@ -168,16 +150,5 @@ final class CaptureDraft {
     return starter.isShared(method)
         && !method.is(Opcodes.ACC_STATIC)
         && starter.constructors().stream().flatMap(starter::calledBy).noneMatch(method::equals);
-  }
-
-  private String suggestions() {
-    var names =
-        start.server().methods().stream()
-            .filter(method -> method.hasBody() && RUNS_WHEN_UP.matcher(method.name()).matches())
-            .map(ClassShape.Method::written)
-            .sorted()
-            .limit(MAX_SUGGESTIONS)
-            .toList();
-    return names.isEmpty() ? "" : ", such as " + String.join(", ", names);
   }
 }

@@ -17,11 +17,7 @@ record DraftCheck(String captures, ClassFiles classes) {
     return acceptsMessage("");
   }
 
-  boolean accepts(DraftedField field) {
-    return acceptsMessage(field.entry());
-  }
-
-  private boolean acceptsMessage(String entries) {
+  boolean acceptsMessage(String entries) {
     var text =
         "{ \"id\": \"draft\", \"product\": \"Draft\", \"capture\": {\n%s\n}, \"message\": { %s } }";
     try {

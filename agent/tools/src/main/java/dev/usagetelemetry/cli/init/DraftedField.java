@@ -1,22 +1,21 @@
 package dev.usagetelemetry.cli.init;
 
-/**
- * One message field of the profile that {@code init} drafts.
- *
- * @param section the section of the message, or empty for the top level
- * @param comment what the guess is based on, or empty
- */
-record DraftedField(String section, String key, String json, String comment) {
+/** One field in a section of the message that {@code init} drafts. */
+record DraftedField(String section, String key, String json) {
+
+  /** The section for all flags, numbers and tokens. Each count has a section of its own. */
+  static final String CONFIGURATION = "configuration";
+
+  boolean isSetting() {
+    return section.equals(CONFIGURATION);
+  }
 
   String member() {
     return "\"" + key + "\": " + json;
   }
 
-  /**
-   * Returns the field as a top-level JSON member of {@code message}, wrapped in its section if it
-   * has one.
-   */
+  /** Returns the field inside its section, as a JSON member of {@code message}. */
   String entry() {
-    return section.isEmpty() ? member() : "\"" + section + "\": { " + member() + " }";
+    return "\"" + section + "\": { " + member() + " }";
   }
 }

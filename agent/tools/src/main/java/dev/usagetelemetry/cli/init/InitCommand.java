@@ -16,7 +16,7 @@ public final class InitCommand extends Command {
       names = "--class",
       paramLabel = "NAME",
       required = true,
-      description = "The class with the method that starts the server, or the main class.")
+      description = "Your main class, your server's class, or a class with your settings.")
   private String className;
 
   @Option(

@@ -5,24 +5,24 @@ import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Drafts a first profile from a server's class, for the command {@code init}. It includes only
- * guesses that {@code check} accepts.
+ * Drafts a first profile from a product's main class or its server's class, for the command {@code
+ * init}. It includes only guesses that {@code check} accepts.
  */
 public final class ProfileDraft {
 
   private static final String TEMPLATE =
       """
-      // A first profile, guessed from the class files. Read each comment, remove the fields that
-      // mean nothing, and describe the others in "about". Run "check" to see whether they resolve.
+      // A draft from the class files. Correct the name, delete the fields that you do not need,
+      // and describe the others in "about". The command "members" lists more values.
       {
         "id": "%s",
-        "product": "%s", // %s
+        "product": "%s",
 
         "capture": {
       %s
@@ -34,84 +34,135 @@ public final class ProfileDraft {
       }
       """;
 
-  private ProfileDraft() {}
+  private final ClassShape named;
+  private final ClassFiles classes;
+  private final List<String> ownClasses;
+  private final ProductClasses product;
+  private final boolean hasMain;
+  private final boolean runsOnFramework;
+
+  private ProfileDraft(ClassShape named, Frameworks frameworks, ClassFiles classes) {
+    this.named = named;
+    this.classes = classes;
+    this.ownClasses = new Product(named.name(), classes).releasedClasses();
+    this.product = new ProductClasses(named.name(), ownClasses, classes);
+    this.hasMain = hasMain(named.name(), classes);
+    this.runsOnFramework = product.runOn(frameworks);
+  }
 
   /**
    * Returns the text of the drafted profile.
    *
-   * @param className the server's class, or a main class that starts it
-   * @param places the server's jars and folders
-   * @throws Command.Failed if the class does not exist, or nothing seems to start the server
+   * @param places the product's jars and folders
+   * @throws Command.Failed if the class does not exist, or has no code to hook
    */
   public static String of(String className, List<Path> places) throws IOException {
     var classes = ClassFiles.in(places);
-    var named =
-        classes
-            .find(className)
-            .orElseThrow(
-                () -> new Command.Failed("there is no class " + className + " in the class path"));
-    var start = hookableStart(named, classes).orElseThrow(() -> noStart(named, classes));
-    var title = classes.path().jarOf(className).title();
-    var product = title.orElse(ProfileNames.product(className));
-    var captures = captures(new CaptureDraft(start, classes), classes);
-    return TEMPLATE.formatted(
-        ProfileNames.id(product),
-        product,
-        title.isPresent()
-            ? "from the jar's manifest; what do people call it?"
-            : "guessed from the class name; what do people call it?",
-        captures.indent(4).stripTrailing(),
-        new MessageDraft(classes, start, new DraftCheck(captures, classes)).sections());
+    if (!classes.has(className)) {
+      throw new Command.Failed(
+          "there is no class " + className + " in the class path" + classes.suggestName(className));
+    }
+    var frameworks = new Frameworks(classes);
+    var isLauncher = frameworks.has(className) && hasMain(className, classes);
+    var own = isLauncher ? frameworks.applicationOf(className).orElse(className) : className;
+    return new ProfileDraft(classes.find(own).orElseThrow(), frameworks, classes).text(isLauncher);
   }
 
-  /**
-   * Returns the most likely server start for which {@code check} accepts a hook. That rules out,
-   * for example, the static forwarder of a Scala object.
-   */
-  private static Optional<ServerStart> hookableStart(ClassShape named, ClassFiles classes) {
-    var ofScalaObject = classes.find(named.name() + "$");
-    return Stream.concat(Stream.of(named), ofScalaObject.stream())
+  private static boolean hasMain(String className, ClassFiles classes) {
+    return classes.methods(className).anyMatch(method -> method.name().equals("main"));
+  }
+
+  private String text(boolean isLaunched) {
+    var isProgram = hasMain || isLaunched;
+    var server = serverStart().filter(it -> !isProgram || it.isClearlyItsOwn());
+    var start = server.filter(it -> !isProgram || (!runsOnFramework && it.returnsToMain()));
+    var hasObject = server.isPresent() || !isProgram;
+    var object = server.map(ServerStart::server).orElse(named);
+    var first =
+        start
+            .map(it -> new CaptureDraft(it, classes).startAndStop())
+            .orElseGet(() -> withoutStartMethod(hasObject, object));
+
+    var sources = new ValueSources(new Product(named.name(), classes)::has, classes);
+    var values = new ValuesDraft(first, sources, classes);
+    if (hasObject) {
+      values.addServer(object, isProgram || start.isEmpty());
+    }
+    if (isProgram || start.isEmpty()) {
+      values.addObjectsOf(product, name -> start.isEmpty() && mayBeInOtherPrograms(name));
+    }
+    var version = new VersionDraft(named, object, new DraftCheck(first, classes)).entry();
+    var message =
+        Stream.concat(version.stream(), values.sections()).collect(Collectors.joining(",\n"));
+    var remark =
+        "// the jar states no version, so give it to \"brand\" with %s\n"
+            .formatted(first.contains(CaptureDraft.STARTED) ? "--set version=" : "--release");
+    var name = ProductName.of(named.name(), ownClasses, classes);
+    return TEMPLATE.formatted(
+        name.id(),
+        name.name(),
+        values.captures().indent(4).stripTrailing(),
+        (version.isEmpty() ? remark + message : message).indent(4).stripTrailing());
+  }
+
+  /** Returns the likeliest start for which {@code check} accepts a hook, also in a Scala object. */
+  private Optional<ServerStart> serverStart() {
+    return Stream.concat(Stream.of(named), classes.find(named.name() + "$").stream())
         .flatMap(shape -> ServerStart.of(shape, classes).stream())
         .flatMap(ServerStart::withEachCandidateFirst)
-        .filter(
-            it -> new DraftCheck(new CaptureDraft(it, classes).start(), classes).acceptsCaptures())
+        .filter(it -> isAccepted(new CaptureDraft(it, classes).start()))
         .findFirst();
   }
 
   /**
-   * Returns the JSON of the hooks for the server's start and, if one is found that {@code check}
-   * accepts, its stop. It rejects a generated method, for example.
+   * Returns the captures by which the agent recognizes the product. The agent sees the start of a
+   * framework or a port by itself, so {@code main} means the start only if there is neither.
    */
-  private static String captures(CaptureDraft draft, ClassFiles classes) {
-    var start = draft.start();
-    return draft
-        .stop()
-        .map(stop -> start + ",\n" + stop)
-        .filter(both -> new DraftCheck(both, classes).acceptsCaptures())
-        .orElse(start);
-  }
-
-  private static Command.Failed noStart(ClassShape named, ClassFiles classes) {
-    return new Command.Failed(
-        named.name()
-            + " has no method that could start it, such as start, bind or listen: name the class"
-            + " that has one"
-            + candidate(named, classes));
+  private String withoutStartMethod(boolean hasObject, ClassShape object) {
+    var means = runsOnFramework || product.openPort() ? "" : CaptureDraft.STARTED;
+    // In Scala and Kotlin, the static main method may only forward to an object.
+    var main =
+        Stream.of(
+                "entry of %s.main(..)",
+                "entry of %s$.main(..)",
+                "entry of %s$Companion.main(..)",
+                "construction of %s$(..)",
+                "construction of %s(..)")
+            .filter(any -> hasMain || !hasObject)
+            .map(place -> CaptureDraft.of("main", place.formatted(named.name()), means))
+            .filter(this::isAccepted)
+            .limit(1);
+    var server =
+        Stream.of(CaptureDraft.of("server", "construction of " + object.name() + "(..)", ""))
+            .filter(capture -> hasObject && isAccepted(capture));
+    var comment =
+        means.isEmpty() || !hasMain
+            ? "// the product has started once its framework is up, or else once its port is open\n"
+            : "// it seems to open no port; if it does, delete \"means\", and the agent waits for it\n";
+    return comment
+        + Stream.concat(main, server).reduce((a, b) -> a + ",\n" + b).orElseThrow(this::noCode);
   }
 
   /**
-   * Returns a text such as ", such as a.B" that suggests a class to use instead of {@code named},
-   * or an empty string if no related class seems to start a server.
+   * Returns whether a class looks like part of the vendor's library, which must not make another
+   * program report as this product. A class that may be constructed before {@code main} is exempt.
    */
-  private static String candidate(ClassShape named, ClassFiles classes) {
-    return Stream.concat(
-            classes.subtypesOf(named.name()).stream().sorted(),
-            MainMethod.classesUsedBy(named, classes))
-        .filter(name -> classes.classFile(name).isPresent())
-        .flatMap(name -> classes.find(name).stream())
-        .flatMap(shape -> ServerStart.inClass(shape, classes).stream())
-        .min(Comparator.comparing(ServerStart::isConstruction))
-        .map(start -> ", such as " + start.named().name())
-        .orElse("");
+  private boolean mayBeInOtherPrograms(String className) {
+    return hasMain
+        && !className.startsWith(Product.packageOf(named.name()))
+        && !named.fields().containsValue("L" + className.replace('.', '/') + ";")
+        && !classes.has(Frameworks.QUARKUS_MAIN);
+  }
+
+  private boolean isAccepted(String captures) {
+    return new DraftCheck(captures, classes).acceptsCaptures();
+  }
+
+  private Command.Failed noCode() {
+    var subtypes = classes.subtypesOf(named.name()).stream().filter(classes::isConcrete).sorted();
+    return new Command.Failed(
+        named.name()
+            + " has no code of your product to hook: name your main class or your server's class"
+            + subtypes.findFirst().map(name -> ", such as " + name).orElse(""));
   }
 }

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.cli.init;
 
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,13 +20,6 @@ final class ProfileNames {
   /** Matches the leading capital or abbreviation of a name, which becomes lowercase in a key. */
   private static final Pattern CAPITALS =
       Pattern.compile("^[A-Z]+(?=[A-Z][a-z])|^[A-Z]+(?![a-z])|^[A-Z]");
-
-  private static final Set<String> GENERIC_CLASS_NAMES =
-      Set.of("Server", "Broker", "Main", "Launcher", "Node", "Application", "Bootstrap");
-
-  /** Parts of package names that many projects share, and that therefore name no product. */
-  private static final Set<String> GENERIC_PACKAGES =
-      Set.of("com", "org", "net", "io", "dev", "de", "github", "apache", "eclipse");
 
   private ProfileNames() {}
 
@@ -51,21 +43,12 @@ final class ProfileNames {
     return trimmed.isEmpty() ? "server" : trimmed;
   }
 
-  /**
-   * Guesses a product's name: the class's simple name, or a part of its package if that name is
-   * generic. So {@code io.moquette.broker.Server} gives {@code Moquette}.
-   */
-  static String product(String className) {
-    var simple = className.replaceFirst(".*[.$]", "");
-    if (!GENERIC_CLASS_NAMES.contains(simple)) {
-      return simple;
-    }
-    for (var part : className.split("\\.", -1)) {
-      if (!GENERIC_PACKAGES.contains(part) && !part.equals(simple)) {
-        return part.substring(0, 1).toUpperCase(Locale.ROOT) + part.substring(1);
-      }
-    }
-    return simple;
+  static String simpleName(String className) {
+    return className.replaceFirst("\\$$", "").replaceFirst(".*[.$]", "");
+  }
+
+  static String capitalized(String word) {
+    return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
   }
 
   /** Returns the message key for a getter, such as {@code tlsEnabled} for {@code isTlsEnabled}. */

@@ -74,10 +74,6 @@ final class StartSearch {
     this.graph = methods.graph();
   }
 
-  static boolean hasNameOfAStart(String method) {
-    return rankOfName(method) < Integer.MAX_VALUE || BEGINS_LIKE_A_START.matcher(method).matches();
-  }
-
   List<Candidate> candidates() {
     var found = new ArrayList<Candidate>();
     for (var method : methods.all()) {

@@ -1,47 +1,41 @@
 package dev.usagetelemetry.cli.init;
 
-import dev.usagetelemetry.cli.classfile.ClassShape;
+import dev.usagetelemetry.cli.classfile.JavaType;
 import java.util.List;
-import java.util.SortedMap;
 
 /**
- * An object from which the drafted profile may read values, such as the server or its
- * configuration.
+ * An object from which the drafted profile may read values.
  *
  * @param path the expression that gives the object, such as {@code server.getConfig()}
- * @param name the field or property that holds the object, or empty for the server
- * @param getters its methods without parameters and without side effects
- * @param fields the signature of each instance field, by name
+ * @param name the name of the capture, field or property that holds the object
  */
-record ValueSource(
-    Kind kind,
-    String path,
-    String name,
-    List<ClassShape.Method> getters,
-    SortedMap<String, String> fields) {
+record ValueSource(Kind kind, String path, String name, List<Member> members) {
 
   enum Kind {
     SERVER,
-    /**
-     * A configuration object, whose class has a name such as {@code ServerConfig}. Its getters
-     * often lack the prefix {@code get}.
-     */
+    /** A configuration object. Any of its numbers is a setting, whatever its name. */
     SETTINGS,
-    /**
-     * An object of one of the product's classes that the server refers to, and that is not
-     * configuration.
-     */
+    /** Any other object of one of the product's classes. */
     PART
   }
 
+  /** A field, or a method without parameters and side effects. */
+  record Member(String name, boolean isGetter, JavaType type) {}
+
+  String pathOf(Member member) {
+    return path + "." + member.name() + (member.isGetter() ? "()" : "");
+  }
+
   /**
-   * Returns the message key for a getter or field of this object. For the kind {@code PART}, the
-   * object's name is a prefix, as in {@code poolMaxSize}.
+   * Returns the message key for a member. The object's name is a prefix where the member's name
+   * alone would say too little, as in {@code poolMaxSize} and {@code cacheEnabled}.
    */
-  String nameFor(String member) {
-    var own = ProfileNames.property(member);
-    return kind == Kind.PART
-        ? ProfileNames.key(name + Character.toUpperCase(own.charAt(0)) + own.substring(1))
-        : own;
+  String keyOf(Member member) {
+    var own = ProfileNames.property(member.name());
+    var isVague =
+        (kind == Kind.PART && path.contains("."))
+            || (kind != Kind.SERVER && own.matches("enabled?|type|mode|size"));
+    var subject = name.replaceFirst("(?i)(" + ValueSources.SETTINGS + ")$", "");
+    return isVague ? ProfileNames.key(subject + ProfileNames.capitalized(own)) : own;
   }
 }

@@ -5,130 +5,111 @@ import dev.usagetelemetry.cli.classfile.ClassShape;
 import dev.usagetelemetry.cli.classfile.MethodEffect;
 import dev.usagetelemetry.cli.classfile.Signature;
 import dev.usagetelemetry.cli.init.ValueSource.Kind;
+import dev.usagetelemetry.cli.init.ValueSource.Member;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 
-/**
- * Finds the objects from which a drafted profile reads values, such as the server and its
- * configuration.
- */
+/** Finds the objects that a captured object leads to, such as a server's configuration. */
 final class ValueSources {
 
-  private static final Pattern HOLDS_SETTINGS =
-      Pattern.compile(".*[.$][^.$]*(Config|Conf$|Setting|Options)[^.$]*");
+  /** Matches the words with which the names of configuration classes end. */
+  static final String SETTINGS = "Config(uration)?|Conf|Settings?|Options|Properties";
 
-  /**
-   * The number of references to follow from the server. A second step is needed if a service object
-   * hands out the configuration.
-   */
+  /** The number of references to follow. It takes two if a service hands out the configuration. */
   private static final int MAX_DEPTH = 2;
 
-  private final ClassShape server;
   private final ClassFiles classes;
-  private final Product product;
+  private final Predicate<String> isOwn;
   private final MethodEffect effects;
 
-  ValueSources(ClassShape server, ClassFiles classes) {
-    this.server = server;
+  /** The classes that are read already, so that no value is drafted twice. */
+  private final Set<String> seen = new HashSet<>();
+
+  ValueSources(Predicate<String> isOwn, ClassFiles classes) {
     this.classes = classes;
-    this.product = new Product(server.name(), classes);
+    this.isOwn = isOwn;
     this.effects = new MethodEffect(classes);
   }
 
-  List<ValueSource> serverAndSettings() {
-    return search(false);
+  static boolean isNamedLikeSettings(String className) {
+    return className.matches(".*(" + SETTINGS + ")(\\d*Impl|\\$\\$CMImpl|\\$)?");
   }
 
-  List<ValueSource> withParts() {
-    return search(true);
-  }
-
-  private record Reference(String step, String name, String type) {}
-
-  private List<ValueSource> search(boolean takesParts) {
-    Set<String> seen = new HashSet<>(Set.of(server.name()));
-    var found = new ArrayList<>(List.of(source(Kind.SERVER, "server", "", server)));
+  /** Returns a captured object, followed by its settings and, for a server, by its parts. */
+  List<ValueSource> from(Kind kind, String capture, ClassShape shape) {
+    var found = new ArrayList<ValueSource>();
+    if (seen.add(shape.name())) {
+      found.add(new ValueSource(kind, capture, capture, membersOf(shape)));
+    }
     var from = 0;
     for (var depth = 0; depth < MAX_DEPTH; depth++) {
       var level = List.copyOf(found.subList(from, found.size()));
       from = found.size();
-      for (var outer : level) {
-        for (var reference : referencesIn(outer)) {
-          var type = reference.type();
-          var isSettings = HOLDS_SETTINGS.matcher(type).matches() && !classes.isJdk(type);
-          var isPart = takesParts && depth == 0 && product.has(type);
-          if ((isSettings || isPart) && seen.add(type)) {
-            var kind = isSettings ? Kind.SETTINGS : Kind.PART;
-            var path = outer.path() + "." + reference.step();
-            classes
-                .find(type)
-                .filter(shape -> shape.constants().isEmpty())
-                .map(shape -> isSettings ? shape : Product.onlyImplementationOf(shape, classes))
-                .ifPresent(shape -> found.add(source(kind, path, reference.name(), shape)));
+      level.forEach(
+          outer -> outer.members().forEach(it -> follow(outer, it).ifPresent(found::add)));
+    }
+    found.sort(Comparator.comparing(ValueSource::kind));
+    return found;
+  }
+
+  private Optional<ValueSource> follow(ValueSource outer, Member member) {
+    var type = member.type().name();
+    var isSettings = type.matches(".*(" + SETTINGS + ")[^.]*");
+    if (!(isSettings || outer.kind() == Kind.SERVER) || !isOwn.test(type) || !seen.add(type)) {
+      return Optional.empty();
+    }
+    var kind = isSettings ? Kind.SETTINGS : Kind.PART;
+    var name = ProfileNames.property(member.name());
+    return classes
+        .find(type)
+        .filter(shape -> shape.constants().isEmpty())
+        .map(shape -> isSettings ? shape : Product.onlyImplementationOf(shape, classes))
+        .map(shape -> new ValueSource(kind, outer.pathOf(member), name, membersOf(shape)));
+  }
+
+  /**
+   * Returns the getters, which change less often between versions, and then the fields. Members
+   * that are inherited from a framework say nothing about the product, and are left out.
+   */
+  private List<Member> membersOf(ClassShape shape) {
+    var members = new ArrayList<Member>();
+    // A getter of a scoped bean's proxy would create the bean.
+    var mayBeProxy = shape.isAnnotated(".*(Scoped?|Refreshable|Lazy)");
+    for (var declaring : classes.withSupers(shape.name())) {
+      if (declaring.equals(shape) || isOwn.test(declaring.name())) {
+        for (var method : declaring.methods()) {
+          if (!mayBeProxy && isGetter(method) && effects.onlyReads(shape, method)) {
+            var type = Signature.ofMethod(method.signature(), Map.of()).get(0);
+            members.add(new Member(method.name(), true, type));
+          }
+        }
+        for (var field : declaring.fields().entrySet()) {
+          if (!declaring.staticFields().contains(field.getKey())
+              && !isLazy(field.getKey(), declaring)) {
+            members.add(
+                new Member(field.getKey(), false, Signature.ofField(field.getValue(), Map.of())));
           }
         }
       }
     }
-    return found;
+    members.removeIf(
+        it -> !it.name().matches("_?[a-z]\\w*") || ProfileNames.isGenerated(it.name()));
+    members.sort(Comparator.comparing(member -> !member.isGetter()));
+    return members;
   }
 
-  /**
-   * Returns an object's getters and then its fields. Getters come first, because they change less
-   * often between versions.
-   */
-  private static List<Reference> referencesIn(ValueSource source) {
-    var references = new ArrayList<Reference>();
-    for (var getter : source.getters()) {
-      var name = getter.name();
-      references.add(new Reference(name + "()", ProfileNames.property(name), getter.result()));
-    }
-    source
-        .fields()
-        .forEach(
-            (name, signature) ->
-                references.add(
-                    new Reference(name, name, Signature.ofField(signature, Map.of()).name())));
-    return references;
-  }
-
-  private ValueSource source(Kind kind, String path, String name, ClassShape shape) {
-    var getters = new ArrayList<ClassShape.Method>();
-    var fields = new TreeMap<String, String>();
-    for (var declaring : classes.withSupers(shape.name())) {
-      // Skip members inherited from a framework, which say nothing about the product, except in a
-      // configuration object.
-      if (declaring.equals(shape)
-          || product.has(declaring.name())
-          || (kind == Kind.SETTINGS && !classes.isJdk(declaring.name()))) {
-        declaring.methods().stream()
-            .filter(method -> isGetter(method) && effects.onlyReads(shape, method))
-            .forEach(getters::add);
-        declaring
-            .fields()
-            .forEach(
-                (field, signature) -> {
-                  if (isNamedByHand(field) && !declaring.staticFields().contains(field)) {
-                    fields.putIfAbsent(field, signature);
-                  }
-                });
-      }
-    }
-    return new ValueSource(kind, path, name, getters, fields);
+  /** The field of a lazy value in Scala is 0 or false until its first use. */
+  private static boolean isLazy(String field, ClassShape shape) {
+    return shape.methods().stream().anyMatch(method -> method.name().equals(field + "$lzycompute"));
   }
 
   private static boolean isGetter(ClassShape.Method method) {
-    return method.parameterCount() == 0
-        && !method.isStatic()
-        && !method.result().equals("void")
-        && isNamedByHand(method.name());
-  }
-
-  private static boolean isNamedByHand(String member) {
-    return member.matches("_?[a-z]\\w*") && !ProfileNames.isGenerated(member);
+    return method.parameterCount() == 0 && !method.isStatic() && !method.result().equals("void");
   }
 }

@@ -155,7 +155,8 @@ public final class HookedMethods {
   ResolvedType started(Profile profile) {
     ResolvedType all = new Missing.NoStart();
     for (var hook : profile.hooks()) {
-      if (hook.meaning() == Hook.Meaning.STARTED && !capturedTypes(hook).isEmpty()) {
+      if ((hook.meaning() == Hook.Meaning.STARTED || hook.meaning() == Hook.Meaning.PRESENT)
+          && !capturedTypes(hook).isEmpty()) {
         all = all.or(Types.of(JavaType.of(hook.className())));
       }
     }

@@ -118,6 +118,15 @@ final class MemberResolver {
       return from;
     }
     var found = types.isOpen() ? types.types() : types.stepped(step);
+    if (!types.isOpen() && resolver.isBean(of) && !members.declares(types.first(), whole)) {
+      var bean = types.first().each();
+      if (found.isEmpty() && !members.hasImplementation(bean)) {
+        found = Set.of(JavaType.UNKNOWN);
+      }
+      if (!found.isEmpty() && members.isDeclaredAnywhere(whole)) {
+        resolver.notes().ofSubclasses.add(ExprText.of(whole) + ": not in " + bean);
+      }
+    }
     if (found.isEmpty()) {
       return new Missing.NoMember(
           ExprText.of(whole), new MemberSuggestion(members).in(types.first(), whole));

@@ -41,6 +41,9 @@ public final class ResolutionNotes {
    */
   public final Map<String, ResolvedType> operands = new LinkedHashMap<>();
 
+  /** The members that the class named in {@code getBean} lacks, but that a subclass may have. */
+  public final Set<String> ofSubclasses = new LinkedHashSet<>();
+
   public final ComparisonCheck comparisons = new ComparisonCheck();
 
   /**

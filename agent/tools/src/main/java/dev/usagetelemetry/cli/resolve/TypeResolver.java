@@ -100,6 +100,13 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
     return notes;
   }
 
+  /** Returns whether an expression is a call of {@code getBean}, or a name for such a call. */
+  boolean isBean(Expr expr) {
+    return expr instanceof Expr.Name name
+        ? profile.lets().getOrDefault(name.name(), List.of()).stream().anyMatch(this::isBean)
+        : expr instanceof Expr.Call call && call.method().equals("getBean");
+  }
+
   ResolutionNotes notes() {
     return notes;
   }

@@ -385,6 +385,60 @@ class ProfileCheckTest {
         .containsExactly("ERROR let.runtime", "ERROR message.shop.ran", "ERROR message.shop.state");
   }
 
+  interface Beans {
+    Object getBean(String name);
+
+    <T> T getBean(Class<T> type);
+
+    default void refresh() {}
+  }
+
+  static class Store {
+    int capacity;
+  }
+
+  static final class DiskStore extends Store {
+    int files;
+  }
+
+  interface Plugin {}
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Store  | capacity | ''
+          Store  | files    | NOTE .*files: not in .*Store, but a subclass may have it
+          Store  | sum      | ERROR .*sum: not in .*Store
+          Plugin | files    | NOTE .*files: not in .*Plugin, but a subclass may have it
+          Plugin | mistpyed | ERROR .*not in any class
+          """)
+  void follows_a_bean_into_its_class(String type, String member, String finding) throws Exception {
+    var here = ProfileCheckTest.class.getName();
+    var hook = "'on': 'exit of " + here + "$Beans.refresh()'";
+    var field = "'number': 'shop.getBean(class(%s$%s)).%s'".formatted(here, type, member);
+
+    assertThat(String.join("\n", findings(hook, "", field))).matches(finding);
+  }
+
+  @Test
+  void checks_each_capture_of_a_profile_without_a_start() throws Exception {
+    var parts = "'capture': { 'a': { 'on': 'construction of SHOP(..)' }%s }, 'message': {}";
+    var withoutPackage = ", 'b': { 'on': 'construction of Turnstile(..)' }";
+
+    assertThat(findings(check(parts.formatted(""), ONE_VERSION))).isEmpty();
+    assertThat(findings(check(parts.formatted(withoutPackage), ONE_VERSION)))
+        .singleElement()
+        .asString()
+        .startsWith("ERROR capture.b")
+        .contains("did you mean " + Turnstile.class.getName());
+    assertThat(findings(check(parts.formatted("").replace("SHOP", "a.Gone"), ONE_VERSION)))
+        .singleElement()
+        .asString()
+        .endsWith("so no server is recognized");
+  }
+
   private static List<String> lines(String finding, String where) {
     return finding.isEmpty() ? List.of() : List.of(finding.replaceFirst(" ", " " + where + " "));
   }

@@ -177,10 +177,8 @@ class CaptureDraftTest {
   }
 
   @Test
-  void follows_a_launcher_to_the_server_and_names_its_class() throws Exception {
-    assertThat(draftOf(Launcher.class))
-        .contains("main starts the server's class Directory")
-        .contains("\"exit of Directory.startListening(int)\", \"after\": \"main\"");
+  void leaves_the_start_of_a_launcher_to_the_agent() throws Exception {
+    assertThat(draftOf(Launcher.class)).contains("Launcher.main(..)").doesNotContain("\"means\"");
   }
 
   static final class Mailer {

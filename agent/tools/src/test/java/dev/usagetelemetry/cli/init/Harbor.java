@@ -1,6 +1,6 @@
 package dev.usagetelemetry.cli.init;
 
-/** A server that can be embedded, and that keeps its settings behind a service. */
+/** A server that keeps its settings behind a service. */
 @SuppressWarnings({"unused", "UnusedVariable"})
 final class Harbor {
 
@@ -14,9 +14,5 @@ final class Harbor {
 
   record DockSettings(boolean hashingEnabled, int maxShips, int port, int secretNumber) {}
 
-  void start() {
-    startInstance();
-  }
-
-  void startInstance() {}
+  void start() {}
 }

@@ -31,7 +31,7 @@ class ProfileDraftTest {
         .contains("\"version\": [\"server.getVersion()\"")
         .contains("\"crowded\": { \"flag\": \"server.isCrowded()\"")
         .contains("\"maxCustomers\": { \"number\": \"server.getMaxCustomers()\"")
-        .contains("// the field shelves is a java.util.Map<java.lang.String, " + SHOP + "$Shelf>")
+        .contains("\"shelves\": { \"count\"")
         .contains("\"tills\": { \"count\"");
     assertResolves(first, CLASSES);
   }
@@ -44,19 +44,10 @@ class ProfileDraftTest {
   }
 
   @Test
-  void points_to_the_id_of_the_node_with_a_line_that_works_once_it_is_no_comment()
-      throws Exception {
-    var first = ProfileDraft.of(Depot.class.getName(), List.of(CLASSES));
-
-    assertThat(first).contains("// \"cluster\": { \"nodeId\": { \"id\": \"server.nodeId()\"");
-    assertResolves(first.replace("// \"cluster\"", "\"cluster\""), CLASSES);
-  }
-
-  @Test
   void does_not_fall_back_on_the_version_of_another_system() throws Exception {
     var ferry = "static(" + Ferry.class.getName() + ").";
     assertThat(ProfileDraft.of(Ferry.class.getName(), List.of(CLASSES)))
-        .contains("[\"" + ferry + "FERRY_VERSION\", \"manifest('Implementation-Version')\"]");
+        .contains("[\"" + ferry + "FERRY_VERSION\", \"manifest(class(");
   }
 
   @Test
@@ -86,7 +77,7 @@ class ProfileDraftTest {
   @Test
   void suggests_an_implementation_for_an_interface() {
     assertThatThrownBy(() -> ProfileDraft.of(SHOP + "$Opener", List.of(CLASSES)))
-        .hasMessageEndingWith("name the class that has one, such as " + SHOP + "$Corner");
+        .hasMessageEndingWith("your server's class, such as " + SHOP + "$Corner");
   }
 
   @Test
@@ -103,26 +94,9 @@ class ProfileDraftTest {
   }
 
   @Test
-  void finds_the_server_that_main_starts() throws Exception {
-    var first = ProfileDraft.of(Program.class.getName(), List.of(CLASSES));
-    assertThat(first)
-        .contains("\"main\": { \"on\": \"entry of " + Program.class.getName() + ".main(")
-        .contains("exit of " + SHOP + ".open(int)\", \"after\": \"main\", \"means\": \"started\"")
-        .contains("\"product\": \"Program\"")
-        .contains("\"tills\": { \"count\"");
-    assertResolves(first, CLASSES);
-  }
-
-  @Test
-  void names_a_class_that_main_uses_if_it_starts_none() {
-    assertThatThrownBy(() -> ProfileDraft.of(Visitor.class.getName(), List.of(CLASSES)))
-        .hasMessageEndingWith("name the class that has one, such as " + SHOP);
-  }
-
-  @Test
   void the_body_of_a_thread_has_started_when_it_begins() throws Exception {
     assertThat(ProfileDraft.of(Worker.class.getName(), List.of(CLASSES)))
-        .contains("once it is up, such as finishInitialization()\n")
+        .contains("once it is up\n")
         .contains("\"entry of " + Worker.class.getName() + ".run()\", \"means\": \"started\"");
   }
 
@@ -144,13 +118,6 @@ class ProfileDraftTest {
         .contains("\"maxShips\": { \"number\": \"server.configService.docks().maxShips()")
         .doesNotContain("port()", "secretNumber", "hashCode");
     assertResolves(first, CLASSES);
-  }
-
-  @Test
-  void hooks_the_start_that_an_embedded_server_goes_through_too() throws Exception {
-    assertThat(ProfileDraft.of(Harbor.class.getName(), List.of(CLASSES)))
-        .contains("\"exit of " + Harbor.class.getName() + ".startInstance(..)\"")
-        .contains(EmbeddedHarbor.class.getName() + " calls only this one");
   }
 
   @Test
@@ -216,39 +183,16 @@ class ProfileDraftTest {
     }
   }
 
-  static final class EmbeddedHarbor {
-    void open() {
-      new Harbor().startInstance();
-    }
-  }
-
-  /** Like the main class of many products. */
-  static final class Program {
-    public static void main(String[] arguments) {
-      new Shop().open(arguments.length);
-    }
-  }
-
-  record Depot(DepotConfig config, List<String> component2, String nodeId) {
+  record Depot(DepotConfig config, List<String> component2) {
     public void start() {}
   }
 
   /** With the accessors that Kotlin writes for a data class. */
   record DepotConfig(int getShelves, int component1) {}
 
-  static final class Visitor {
-    public static void main(String[] arguments) {
-      Shop.founded(arguments).close();
-    }
-  }
-
   static final class Worker implements Runnable {
     @Override
-    public void run() {
-      finishInitialization();
-    }
-
-    private void finishInitialization() {}
+    public void run() {}
   }
 
   private static void assertResolves(String first, Path place) throws Exception {

@@ -23,17 +23,6 @@ class ProfileNamesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "org.apache.activemq.broker.BrokerService, BrokerService",
-    "io.moquette.broker.Server, Moquette",
-    "org.apache.qpid.server.Main, Qpid",
-    "com.Main, Main",
-  })
-  void a_generic_class_name_is_replaced_by_the_package(String type, String product) {
-    assertThat(ProfileNames.product(type)).isEqualTo(product);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
     "listConnectedClients, connectedClients, connected clients",
     "isTlsEnabled, tlsEnabled, tls enabled",
     "getMaxUsers2, maxUsers2, max users2",

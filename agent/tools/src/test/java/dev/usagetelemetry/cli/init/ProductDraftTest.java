@@ -1,0 +1,194 @@
+package dev.usagetelemetry.cli.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.Jars;
+import dev.usagetelemetry.cli.check.ProfileCheck;
+import dev.usagetelemetry.profile.ProfileReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code init} drafts from the main class of a product's jar. */
+class ProductDraftTest {
+
+  private static final String MAIN = "public static void main(String[] a) throws Exception";
+  private static final String STARTED = "\"means\": \"started\"";
+
+  private static final String SPRING =
+      "package org.springframework.boot; public class SpringApplication { boolean lazy; "
+          + MAIN
+          + " {} }";
+
+  private static final String ON_SPRING =
+      "package com.acme.app; class Main { "
+          + MAIN
+          + " { new org.springframework.boot.SpringApplication(); } }";
+
+  @TempDir Path folder;
+
+  private String jarName = "shop-1.0.jar";
+  private String manifest = "";
+
+  @Test
+  void a_product_on_a_framework_gets_its_own_settings_and_no_start() throws Exception {
+    var settings =
+        "package com.acme.app; record ShopProperties(int workers, int port, Boolean tls) {}";
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
+        .contains("construction of com.acme.app.ShopProperties(..)\" }", ".workers()", ".tls()")
+        .doesNotContain(STARTED, "springframework", "lazy", ".port");
+  }
+
+  @Test
+  void drafts_a_handful_of_many_settings() throws Exception {
+    var settings = "package com.acme.app; class Settings { int a, b, c, d, e, f, g, h, i, j, k; }";
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings).lines())
+        .filteredOn(line -> line.contains("\"number\""))
+        .hasSizeBetween(3, 8);
+  }
+
+  @Test
+  void counts_settings_that_exist_many_times_and_does_not_read_the_last_of_them() throws Exception {
+    var settings =
+        """
+        package com.acme.app;
+        record ShopConfig(java.util.List<QueueConfig> queues) {}
+        record QueueConfig(int maxLength) {}
+        """;
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
+        .contains("\"count\": \"shopConfig.queues\"")
+        .doesNotContain("maxLength");
+  }
+
+  @Test
+  void a_class_of_the_vendors_library_counts_only_in_the_vendors_program() throws Exception {
+    var library = "package com.acme.engine; record EngineConfig(int workers) {}";
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, library))
+        .contains("EngineConfig(..)\", \"after\": \"main\"");
+  }
+
+  @Test
+  void the_launcher_of_spring_boot_leads_to_all_classes_of_the_application() throws Exception {
+    manifest = "Start-Class: com.acme.app.Main\nSpring-Boot-Classes: BOOT-INF/classes/\n";
+    var settings = "package shop.internal; record ShopConfig(int workers) {}";
+
+    assertThat(draft("org.springframework.boot.SpringApplication", SPRING, ON_SPRING, settings))
+        .contains("com.acme.app.Main.main(..)", "shopConfig.workers()")
+        .doesNotContain("springframework");
+  }
+
+  @Test
+  void reads_only_fields_of_a_quarkus_bean_since_a_getter_of_its_proxy_would_create_it()
+      throws Exception {
+    var beans =
+        """
+        package com.acme;
+        class Orders_Bean extends io.quarkus.runner.GeneratedMain.Base {}
+        @interface ApplicationScoped {}
+        @ApplicationScoped class Orders { int maxOpen; int getMaxOpen() { return maxOpen; } }
+        """;
+    var launcher =
+        "package io.quarkus.runner; public class GeneratedMain { public static class Base {} "
+            + MAIN
+            + " {} }";
+
+    assertThat(draft("io.quarkus.runner.GeneratedMain", launcher, beans))
+        .contains("construction of com.acme.Orders_Bean(..)", "\"orders.maxOpen\"")
+        .doesNotContain("quarkus", "getMaxOpen", STARTED);
+  }
+
+  @Test
+  void reads_no_library_that_a_shaded_jar_has_relocated() throws Exception {
+    assertThat(
+            draft(
+                "shop.Run",
+                "package shop; class Run { " + MAIN + " { new com.acme.Options(2); } }",
+                "package com.acme; public record Options(int workers) {}",
+                "package shop.org.json; record JsonConfig(int indent) {}",
+                "package shop.yaml; record YamlConfig(int indent) {}"))
+        .contains("options.workers()")
+        .doesNotContain("indent");
+  }
+
+  @Test
+  void a_main_without_a_package_waits_for_its_port() throws Exception {
+    assertThat(draft("Mine", "class Mine { " + MAIN + " { new java.net.ServerSocket(0); } }"))
+        .contains("entry of Mine.main(..)")
+        .doesNotContain(STARTED);
+  }
+
+  @Test
+  void a_main_without_a_port_is_the_start() throws Exception {
+    assertThat(draft("Mine", "class Mine { " + MAIN + " {} }"))
+        .contains("entry of Mine.main(..)\", " + STARTED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "new Mine().start();, '', true",
+    "new Mine().start();, Thread.currentThread().join();, false",
+    "'', '', false"
+  })
+  void hooks_a_start_method_only_if_it_returns_to_main(String main, String start, boolean isHooked)
+      throws Exception {
+    var source = "class Mine { %s { %s } void start() throws Exception { %s } }";
+
+    assertThat(draft("Mine", source.formatted(MAIN, main, start)).contains("Mine.start()"))
+        .isEqualTo(isHooked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hsqldb.jar, Standard runtime, hsqldb, Hsqldb",
+    "jobmq-server_2.13-1.6.9.jar, , jobmq-server, JobMQ Server",
+    "jobmq-web-10.0-SNAPSHOT-all.jar, , jobmq, JobMQ",
+    "app.jar, Order Desk, order-desk, Order Desk",
+    "server.jar, ${project.name}, acme, Acme"
+  })
+  void names_the_product_after_its_artifact(String jar, String title, String id, String name)
+      throws Exception {
+    jarName = jar;
+    manifest = title == null ? "" : "Implementation-Title: " + title + "\n";
+    var source = "package com.acme; class Main { " + MAIN + " {} } class JobMQClient {}";
+
+    assertThat(draft("com.acme.Main", source))
+        .contains("\"id\": \"" + id + "\"", "\"product\": \"" + name + "\"");
+  }
+
+  /** Compiles the sources into a jar, and returns the draft after {@code check} has passed. */
+  private String draft(String mainClass, String... sources) throws Exception {
+    var classes = folder.resolve("classes");
+    var arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
+    for (var source : sources) {
+      var name = source.replaceFirst("(?s).*?(?:class|record) (\\w+).*", "$1.java");
+      arguments.add(Files.writeString(folder.resolve(name), source).toString());
+    }
+    var javac = ToolProvider.getSystemJavaCompiler();
+    assertThat(javac.run(null, null, null, arguments.toArray(String[]::new))).isZero();
+    var entries = new HashMap<>(Map.of("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8)));
+    try (var files = Files.walk(classes)) {
+      for (var file : files.filter(Files::isRegularFile).toList()) {
+        entries.put(
+            classes.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+      }
+    }
+    var jar = List.of(Jars.write(folder.resolve(jarName), entries));
+    var draft = ProfileDraft.of(mainClass, jar);
+    assertThat(new ProfileCheck(ProfileReader.read(draft), Map.of("one", jar)).findings())
+        .isEmpty();
+    return draft;
+  }
+}
