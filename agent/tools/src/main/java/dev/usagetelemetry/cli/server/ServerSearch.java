@@ -103,8 +103,16 @@ final class ServerSearch {
     return running().stream().anyMatch(jvm -> jvm.seen().mayWriteLedger());
   }
 
-  boolean hasStartedServer() {
-    return running().stream().anyMatch(jvm -> jvm.isIn(AgentState.STARTED));
+  int jvmCount() {
+    return running().size();
+  }
+
+  /** Returns the last status of each running JVM whose server has started. */
+  List<JsonNode> startedServers() {
+    return running().stream()
+        .filter(jvm -> jvm.isIn(AgentState.STARTED))
+        .flatMap(jvm -> jvm.status().stream())
+        .toList();
   }
 
   /**

@@ -1,8 +1,10 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.OperatorsProfiles;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,10 @@ final class TrialProfiles {
   private final Trial trial;
   private final String agent;
   private final Path folder;
+
+  /** The settings of the user's command; empty if one is invalid, which the agent then reports. */
+  private final Optional<Settings> given;
+
   private final List<File> files;
 
   private final Map<File, NamedProfile> finished = new HashMap<>();
@@ -42,34 +49,61 @@ final class TrialProfiles {
   private long lastChangeNanos;
   private Command.@Nullable Failed lastFailure;
 
-  private TrialProfiles(Trial trial, String agent, Path folder) {
+  /**
+   * Finds the profiles of the user's command.
+   *
+   * @param agent the JVM option that attaches the agent, without arguments
+   * @param folder the folder for expanded copies
+   */
+  TrialProfiles(Trial trial, String agent, Path folder) {
     this.trial = trial;
     this.agent = agent;
     this.folder = folder;
-    this.files = profilesOf(trial.command());
+    this.given = settingsOf(trial.command());
+    this.files = given.map(TrialProfiles::profilesIn).orElse(List.of());
   }
 
   /**
    * Returns the JVM option that attaches the agent. If a user's profile has {@code subtypes of ...}
    * or {@code methods with ...}, the option names a copy in which these are expanded.
    *
-   * @param agent the option without arguments
-   * @param folder the folder for such copies
    * @throws Command.Failed if expanding fails
    */
-  static String agentOption(Trial trial, String agent, Path folder)
-      throws IOException, InterruptedException {
-    var profiles = new TrialProfiles(trial, agent, folder);
-    return profiles.files.stream().anyMatch(TrialProfiles::asksForLists)
-        ? agent + "=profiles=" + profiles.writeCopies()
+  String agentOption() throws IOException, InterruptedException {
+    return files.stream().anyMatch(TrialProfiles::asksForLists)
+        ? agent + "=profiles=" + writeCopies()
         : agent;
+  }
+
+  /**
+   * Returns whose message the user expects. Call {@link #agentOption} first, to expand the lists.
+   */
+  TrialGoal goal() {
+    var branded = BuiltIn.named();
+    var byId = new HashMap<String, Profile>();
+    branded.forEach(id -> byId.put(id, NamedProfile.read(id)));
+    try {
+      for (var file : files) {
+        var expanded = finished.get(file);
+        var profile =
+            expanded == null ? NamedProfile.read(file.getAbsolutePath()) : expanded.profile();
+        byId.put(profile.id(), profile);
+      }
+    } catch (Command.Failed reportedByTheAgent) {
+      byId.clear();
+    }
+    var products =
+        byId.values().stream().filter(each -> each.rank() != Profile.Rank.COMPONENT).toList();
+    return new TrialGoal(
+        products.size() == 1 ? Optional.of(products.get(0)) : Optional.empty(),
+        branded.isEmpty() && given.flatMap(Settings::product).isPresent());
   }
 
   private static boolean asksForLists(File profile) {
     return NamedProfile.asksForLists(profile.getPath());
   }
 
-  private static List<File> profilesOf(TypedCommand command) {
+  private static Optional<Settings> settingsOf(TypedCommand command) {
     var properties = new HashMap<String, String>();
     for (var word : command.words()) {
       if (word.startsWith("-Dusage.telemetry.") && word.contains("=")) {
@@ -78,7 +112,15 @@ final class TrialProfiles {
       }
     }
     try {
-      var settings = Settings.read(null, new ProcessValues.OfThisProcess(properties), Brand.read());
+      return Optional.of(
+          Settings.read(null, new ProcessValues.OfThisProcess(properties), Brand.read()));
+    } catch (BadSetting reportedByTheAgent) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<File> profilesIn(Settings settings) {
+    try {
       return OperatorsProfiles.files(settings.profiles());
     } catch (BadSetting reportedByTheAgent) {
       return List.of();

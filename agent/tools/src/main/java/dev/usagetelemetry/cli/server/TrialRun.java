@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.settings.BadSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,8 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -25,6 +27,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 final class TrialRun {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+
+  /** How long we wait for a message before we say what we are waiting for. */
+  private static final Duration SILENT_PERIOD = Duration.ofSeconds(10);
+
+  /**
+   * How long a script may take to start the awaited product after another, such as its database.
+   */
+  private static final Duration NEXT_JVM_TIMEOUT = Duration.ofSeconds(10);
 
   /** How long the agent may take to write a message that it has already read into the ledger. */
   private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(5);
@@ -37,9 +47,14 @@ final class TrialRun {
 
   private final Trial trial;
   private final TrialSettings settings;
+  private final TrialGoal goal;
   private final Path folder;
+  private final long beginNanos = System.nanoTime();
+  private long lastUndecidedNanos = beginNanos;
+  private boolean hasExplainedWait;
 
-  private TrialRun(Trial trial, String agent, Path folder) {
+  private TrialRun(Trial trial, String agent, TrialGoal goal, Path folder) {
+    this.goal = goal;
     this.trial = trial;
     this.settings = new TrialSettings(agent, folder.resolve("ledger.json"));
     this.folder = folder;
@@ -53,7 +68,8 @@ final class TrialRun {
    */
   static JsonNode run(Trial trial, String agent) throws IOException, InterruptedException {
     var folder = Files.createTempDirectory("usage-telemetry-preview");
-    var run = new TrialRun(trial, TrialProfiles.agentOption(trial, agent, folder), folder);
+    var profiles = new TrialProfiles(trial, agent, folder);
+    var run = new TrialRun(trial, profiles.agentOption(), profiles.goal(), folder);
     var message = run.message();
     run.clear();
     return message;
@@ -86,37 +102,83 @@ final class TrialRun {
 
   private boolean isDecided(ServerSearch search) {
     search.poll();
-    return settings.hasMessage()
+    if (awaitedEntry().isPresent()
         || isRefused()
-        || search.hasStartedServer()
-        || search.isExhausted();
+        || search.startedServers().stream().anyMatch(goal::accepts)
+        || search.isExhausted()
+        || haveAllReportedOthers(search)) {
+      return true;
+    }
+    if (!hasExplainedWait && System.nanoTime() - beginNanos >= SILENT_PERIOD.toNanos()) {
+      hasExplainedWait = true;
+      trial.say(goal.describeWait(search.answers("status")));
+    }
+    return false;
+  }
+
+  private Optional<JsonNode> awaitedEntry() {
+    return settings.entries().stream().filter(goal::accepts).findFirst();
+  }
+
+  /** Returns the profile ids of the servers that report, other than the awaited product. */
+  private List<String> others(ServerSearch search) {
+    return Stream.concat(settings.entries().stream(), search.startedServers().stream())
+        .filter(each -> !goal.accepts(each))
+        .map(TrialGoal::subjectOf)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether each JVM reports another product, and the command seems to start no more. */
+  private boolean haveAllReportedOthers(ServerSearch search) {
+    var reporting = Math.max(others(search).size(), search.startedServers().size());
+    if (reporting == 0 || reporting < search.jvmCount()) {
+      lastUndecidedNanos = System.nanoTime();
+      return false;
+    }
+    return trial.command().isJava()
+        || System.nanoTime() - lastUndecidedNanos >= NEXT_JVM_TIMEOUT.toNanos();
   }
 
   private JsonNode result(StartedCommand process, ServerSearch search)
       throws IOException, InterruptedException {
-    if (settings.hasMessage()) {
+    if (awaitedEntry().isPresent()) {
       return answer(search);
     } else if (isRefused()) {
       throw failed("the agent stays off in the process that the command started", "");
     }
     var cause = search.cause();
-    if (search.hasStartedServer()) {
+    if (search.startedServers().stream().anyMatch(goal::accepts)) {
       for (var answer : search.answers("preview")) {
-        if (AskingCommand.isIn(AgentState.STARTED, answer)) {
+        if (AskingCommand.isIn(AgentState.STARTED, answer) && goal.accepts(answer)) {
           return awaitLedger(process, search) ? answer(search) : answer;
         }
       }
     }
     if (cause.isPresent()) {
       throw failed(cause.get().what(), cause.get().furtherLines(trial.command()));
-    } else if (!process.isAlive()) {
-      throw failed(
-          "the command ended" + process.describeFailure() + " before a server started",
-          Hints.ofEarlyEnd(trial.command(), output()));
     }
-    throw failed(
-        "no server that matches a profile started in " + START_TIMEOUT.toMinutes() + " minutes",
-        whyUnseen(search.answers("explain")));
+    throw notStarted(process, search);
+  }
+
+  private Command.Failed notStarted(StartedCommand process, ServerSearch search)
+      throws IOException {
+    var awaited = goal.product().map(Profile::product).orElse("a server that the agent knows");
+    var why = goal.explainFailure(search.answers("explain"));
+    var others = String.join(" and ", others(search));
+    if (!others.isEmpty()) {
+      return failed("the command reports as " + others + ", and not as " + awaited, why);
+    } else if (process.isAlive()) {
+      return failed(
+          "waited %d minutes in vain for %s to start".formatted(START_TIMEOUT.toMinutes(), awaited),
+          why);
+    }
+    var failure = process.describeFailure();
+    // A command that has failed needs its own error mended, and no advice on unknown servers.
+    var advice = failure.isEmpty() || goal.product().isPresent() ? why : "";
+    return failed(
+        "the command ended" + failure + " before " + awaited + " started",
+        Hints.ofEarlyEnd(trial.command(), output()) + advice);
   }
 
   /**
@@ -127,9 +189,9 @@ final class TrialRun {
   private boolean awaitLedger(StartedCommand process, ServerSearch search)
       throws InterruptedException {
     if (search.mayWriteLedger()) {
-      process.letRunUntil(settings::hasMessage, LEDGER_TIMEOUT);
+      process.letRunUntil(() -> awaitedEntry().isPresent(), LEDGER_TIMEOUT);
     }
-    return settings.hasMessage();
+    return awaitedEntry().isPresent();
   }
 
   /**
@@ -145,14 +207,17 @@ final class TrialRun {
     }
   }
 
-  private JsonNode answer(ServerSearch search) throws IOException {
-    var entry = JsonMapper.shared().readTree(Files.readAllLines(settings.ledger()).get(0));
+  private JsonNode answer(ServerSearch search) {
+    var entry = awaitedEntry().orElseThrow();
     var none = JsonNodeFactory.instance.objectNode();
     var answer = JsonNodeFactory.instance.objectNode();
     answer.put("state", AgentState.STARTED.token());
     answer.set("message", entry.at("/message"));
     answer.set("leftOut", entry.has("leftOut") ? entry.get("leftOut") : none);
-    var later = search.answers("preview").stream().filter(each -> each.has("absent")).findFirst();
+    var later =
+        search.answers("preview").stream()
+            .filter(each -> each.has("absent") && goal.accepts(each))
+            .findFirst();
     answer.set("absent", later.map(each -> AbsentFields.of(entry, each)).orElse(none));
     if (later.isEmpty()) {
       trial.say(
@@ -160,25 +225,6 @@ final class TrialRun {
               + " absent, and whether later messages will have all of these.");
     }
     return answer;
-  }
-
-  /**
-   * Returns lines for an error that say which of the profile's hooks have fired, or that no hooked
-   * class was loaded; an empty string if neither is known.
-   */
-  private static String whyUnseen(List<JsonNode> answers) {
-    for (var answer : answers) {
-      if (answer.has("hooks")) {
-        var lines = new StringBuilder("\nHooks of " + answer.at("/profile").asString());
-        for (var hook : answer.at("/hooks").properties()) {
-          lines.append("\n  %s: %s".formatted(hook.getKey(), hook.getValue().asString()));
-        }
-        return lines.toString();
-      }
-    }
-    return answers.stream().anyMatch(each -> AskingCommand.isIn(AgentState.DORMANT, each))
-        ? "\nNone of the hooked classes was loaded: check the names in \"capture\", or run \"check\""
-        : "";
   }
 
   /**

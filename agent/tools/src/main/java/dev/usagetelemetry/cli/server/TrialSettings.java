@@ -1,9 +1,17 @@
 package dev.usagetelemetry.cli.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.usagetelemetry.cli.OwnJar;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The settings with which {@code preview} and {@code verify} make a JVM load the agent and write
@@ -35,5 +43,18 @@ record TrialSettings(String agent, Path ledger) {
    */
   boolean hasMessage() {
     return ledger.toFile().length() > 0;
+  }
+
+  /** Returns the ledger's entries so far, without a line that is still being written. */
+  List<JsonNode> entries() {
+    try {
+      var text = hasMessage() ? new String(Files.readAllBytes(ledger), UTF_8) : "";
+      return text.substring(0, text.lastIndexOf('\n') + 1)
+          .lines()
+          .map(JsonMapper.shared()::readTree)
+          .toList();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 }

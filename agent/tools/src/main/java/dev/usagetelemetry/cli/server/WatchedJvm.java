@@ -97,6 +97,11 @@ final class WatchedJvm {
     }
   }
 
+  /** Returns the agent's last answer to {@code status}, if it has given one. */
+  Optional<JsonNode> status() {
+    return Optional.ofNullable(status);
+  }
+
   boolean isIn(AgentState state) {
     return status != null && AskingCommand.isIn(state, status);
   }
