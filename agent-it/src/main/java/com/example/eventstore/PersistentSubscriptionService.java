@@ -29,9 +29,28 @@ final class PersistentSubscriptionService extends Component {
   }
 
   void subscribe(String stream, String group) {
-    subscriptionsByStream
+    register(new Subscription(group), stream);
+  }
+
+  void unsubscribe(String stream, String group) {
+    for (var subscription : subscriptionsOf(stream)) {
+      if (subscription.group().equals(group)) {
+        remove(subscription, stream);
+      }
+    }
+  }
+
+  private void register(Subscription subscription, String stream) {
+    subscriptionsOf(stream).add(subscription);
+  }
+
+  private void remove(Subscription subscription, String stream) {
+    subscriptionsOf(stream).remove(subscription);
+  }
+
+  private List<Subscription> subscriptionsOf(String stream) {
+    return subscriptionsByStream
         .orElseThrow()
-        .computeIfAbsent(stream, unused -> new CopyOnWriteArrayList<>())
-        .add(new Subscription(group));
+        .computeIfAbsent(stream, unused -> new CopyOnWriteArrayList<>());
   }
 }

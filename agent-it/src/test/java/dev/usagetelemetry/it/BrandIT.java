@@ -42,7 +42,7 @@ class BrandIT {
     try (var receiver = new Receiver()) {
       tool.succeed(
           "brand %s --set product=%s --set company=%s --set endpoint=%s --set first-report=PT1S"
-              + " --profile %s",
+              + " --set opt-out-variable=MY_STORE_TELEMETRY_OPTOUT --profile %s",
           jar, "My Store", "Example Inc.", receiver.url(), EventStore.profile());
       try (var process =
           new EventStore(directory).start(new JavaCommand(directory).agent(jar, ""))) {

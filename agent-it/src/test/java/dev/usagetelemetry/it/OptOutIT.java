@@ -30,7 +30,7 @@ class OptOutIT {
   @ParameterizedTest
   @Tag("full")
   @CsvSource({
-    "opted out,EVENT_STORE_TELEMETRY_OPTOUT,true,true",
+    "opted out,EVENTSTORE_TELEMETRY_OPTOUT,true,true",
     "no endpoint,UNRELATED,x,false",
   })
   void contacts_nobody_and_looks_up_no_names(
@@ -96,22 +96,23 @@ class OptOutIT {
 
   @Test
   void an_opted_out_server_logs_its_messages_and_sends_none() throws Exception {
-    assertOutcome("EVENT_STORE_TELEMETRY_OPTOUT", "true", "out");
+    assertOutcome("EVENTSTORE_TELEMETRY_OPTOUT", "true", "out");
   }
 
   @ParameterizedTest
   @Tag("full")
   @CsvSource({
-    "EVENT_STORE_TELEMETRY_OPTOUT,TRUE,out",
-    "EVENT_STORE_TELEMETRY_OPTOUT,1,out",
-    "EVENT_STORE_TELEMETRY_OPTOUT,yes,out",
-    "EVENT_STORE_TELEMETRY_OPTOUT,on,out",
+    "EVENTSTORE_TELEMETRY_OPTOUT,TRUE,out",
+    "EVENTSTORE_TELEMETRY_OPTOUT,1,out",
+    "EVENTSTORE_TELEMETRY_OPTOUT,yes,out",
+    "EVENTSTORE_TELEMETRY_OPTOUT,on,out",
+    "EVENT_STORE_TELEMETRY_OPTOUT,true,out",
     "DO_NOT_TRACK,1,out",
     "USAGE_TELEMETRY_OPTOUT,true,out",
-    "EVENT_STORE_TELEMETRY_OPTOUT,maybe,warned",
-    "EVENT_STORE_TELEMETRY_OPTOUT,false,in",
-    "EVENT_STORE_TELEMETRY_OPTOUT,0,in",
-    "EVENT_STORE_TELEMETRY_OPTOUT,'',warned",
+    "EVENTSTORE_TELEMETRY_OPTOUT,maybe,warned",
+    "EVENTSTORE_TELEMETRY_OPTOUT,false,in",
+    "EVENTSTORE_TELEMETRY_OPTOUT,0,in",
+    "EVENTSTORE_TELEMETRY_OPTOUT,'',warned",
   })
   void obeys_each_opt_out_value_as_documented(String variable, String value, String outcome)
       throws Exception {
@@ -125,7 +126,8 @@ class OptOutIT {
       awaitMessages(store, 1);
       if (outcome.equals("in")) {
         receiver.awaitAny();
-        assertThat(store.log()).contains("To opt out, set");
+        assertThat(store.log())
+            .contains("To opt out, set the environment variable EVENTSTORE_TELEMETRY_OPTOUT");
       } else {
         assertThat(store.log()).contains("You have opted out by setting");
         assertThat(store.log()).contains(variable);

@@ -48,6 +48,11 @@ class ReferenceMessageIT {
       var more = receiver.awaitNext("{projections: {customProjectionCount: 1}}");
       assertThat(more.at("/projections/totalRunningCount").asInt()).isEqualTo(6);
       assertThat(more.at("/persistentSubscriptions/count").asInt()).isEqualTo(1);
+      process.say("subscribe PLANTED-other PLANTED-group");
+      receiver.awaitNext("{persistentSubscriptions: {count: 2}}");
+      process.say("unsubscribe PLANTED-stream PLANTED-group");
+      receiver.awaitNext("{persistentSubscriptions: {count: 1}}");
+
       process.say("lose-leader");
       var leaderless = receiver.awaitNext("{cluster: {nodeState: 'Follower'}}");
       assertThat(leaderless.at("/cluster/leaderId").asString())
