@@ -31,8 +31,7 @@ public final class RunElsewhere {
           entry("java -jar usage-telemetry-collector.jar intake", SCALE_OUT),
           entry("java -jar usage-telemetry-collector.jar store", SCALE_OUT),
           entry("export SEARCH=", SCALE_OUT),
-          entry("collector store", SCALE_OUT),
-          entry("USAGE_TELEMETRY_PRODUCT=", "NamedServerIT, since it takes a minute"));
+          entry("collector store", SCALE_OUT));
 
   private RunElsewhere() {}
 

@@ -9,7 +9,6 @@ import dev.usagetelemetry.it.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +32,7 @@ class NamedServerIT {
   @TempDir Path directory;
 
   @Test
-  void it_reports_version_uptime_and_environment_once_it_has_listened_for_a_minute()
-      throws Exception {
+  void it_reports_version_uptime_and_environment_within_seconds_in_a_trial() throws Exception {
     try (var receiver = new Receiver();
         var named =
             listener()
@@ -44,13 +42,11 @@ class NamedServerIT {
         var nameless = listener().agent(QuickSettings.reportingTo(receiver)).start()) {
       named.awaitOnConsole("listening");
       nameless.awaitOnConsole("listening");
-      var began = System.nanoTime();
       named.awaitOnConsole("collects usage data about My Server");
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(50));
       var message = receiver.awaitAny();
       assertThat(message.propertyNames()).containsExactly("version", "uptime", "environment");
       assertThat(message.at("/version").asString()).isEqualTo("2.4.1");
-      assertThat(message.at("/uptime").asString()).startsWith("00:01:");
+      assertThat(message.at("/uptime").asString()).isBetween("00:00:05", "00:00:59");
       assertThat(named.err()).contains("MY_SERVER_TELEMETRY_OPTOUT to true");
 
       assertThat(nameless.isAlive()).isTrue();

@@ -38,7 +38,10 @@ public final class BrandMojo extends TelemetryMojo {
   /** The first day without support for this release, such as {@code 2028-06-30}. */
   @Parameter private @Nullable String supportEnds;
 
-  /** The version that the servers of this release report. The schema names it for the collector. */
+  /**
+   * The version that the servers of this release report. The schema names it for the collector, and
+   * a profile without a start sends it unless it reads a version itself.
+   */
   @Parameter(defaultValue = "${project.version}")
   private String release;
 
