@@ -31,7 +31,7 @@ class GuideWithOtherServersIT {
   @TempDir Path directory;
 
   /**
-   * What to write in place of HyperSQL's names.
+   * What to write in place of HSQLDB's names.
    *
    * @param artifact with its type and classifier, if it has any
    * @param jar its name without the version

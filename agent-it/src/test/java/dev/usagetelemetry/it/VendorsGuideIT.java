@@ -44,10 +44,6 @@ class VendorsGuideIT {
     try (var terminal = new Terminal(directory, Network.createIsolated(directory))) {
       var walkthrough = new Walkthrough(terminal::run);
       for (var block : FencedBlock.in(GUIDE)) {
-        if (block.language().equals("jsonc")) {
-          assertThat(directory.resolve("hsqldb.json")).content().contains("guessed");
-          Files.writeString(directory.resolve("hsqldb.json"), block.text());
-        }
         walkthrough.follow(block);
       }
       Wait.until(() -> terminal.printedBy(Terminal.RECEIVER).contains("\n}\n"));
@@ -55,7 +51,7 @@ class VendorsGuideIT {
       var message = received.substring(received.indexOf('{'), received.lastIndexOf('}') + 1);
       new PrintedSchema(Files.readString(directory.resolve("documents/schema/hsqldb.json")))
           .assertValid(List.of(message));
-      assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
+      assertThat(Receiver.parse(message).at("/dbAlias/count").asInt()).isEqualTo(1);
       terminal.stop(Terminal.RECEIVER);
 
       for (var block : FencedBlock.in(COLLECTORS_GUIDE)) {
@@ -65,7 +61,7 @@ class VendorsGuideIT {
       }
       Wait.until(
           () -> terminal.run("curl -fs http://127.0.0.1:8321/figures.json").contains("2.7.4"));
-      assertThat(terminal.run("curl -fs http://127.0.0.1:8321/")).contains("HyperSQL");
+      assertThat(terminal.run("curl -fs http://127.0.0.1:8321/")).contains("HSQLDB");
       assertThat(walkthrough.commandsRun()).isEqualTo(10);
       assertThat(walkthrough.outputsCompared()).isEqualTo(6);
     }
@@ -74,12 +70,12 @@ class VendorsGuideIT {
 
   @Test
   void the_maven_plugin_writes_the_jar_and_the_documents_for_the_same_profile() throws Exception {
-    for (var block : FencedBlock.in(GUIDE)) {
-      if (block.language().equals("jsonc")) {
-        Files.writeString(directory.resolve("hsqldb.json"), block.text());
-      }
-    }
     try (var terminal = new Terminal(directory, Optional.empty()).withOwnMavenRepository()) {
+      for (var block : FencedBlock.in(GUIDE)) {
+        if (block.heading().equals("1. Draft your profile")) {
+          terminal.run(block.text());
+        }
+      }
       for (var block : FencedBlock.in(Built.documents().resolve("branding.md"))) {
         if (block.heading().equals("Maven")) {
           followMavenStep(terminal, block);
@@ -115,6 +111,6 @@ class VendorsGuideIT {
   private static void assertThatItSaysWhatIsCollected(Path page) {
     assertThat(page)
         .content()
-        .contains("What HyperSQL collects", "databases.count", "HSQLDB_TELEMETRY_OPTOUT");
+        .contains("What HSQLDB collects", "dbAlias.count", "HSQLDB_TELEMETRY_OPTOUT");
   }
 }
