@@ -98,7 +98,7 @@ public final class ClassFiles {
   }
 
   /** Returns the bytes of one of the server's own classes. It is empty for a JDK class. */
-  Optional<byte[]> classFile(String name) {
+  public Optional<byte[]> classFile(String name) {
     return bytes.get(name).map(ClassFiles::withKnownVersion);
   }
 
