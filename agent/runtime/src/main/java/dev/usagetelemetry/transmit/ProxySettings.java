@@ -173,15 +173,20 @@ final class ProxySettings {
     return proxy.regionMatches(true, 0, "socks", 0, "socks".length()) && proxy.contains("://");
   }
 
+  /**
+   * Returns the proxy whose host has this prefix. As in the JDK, a port that is missing, 0 or no
+   * number is taken from the other property for the same protocol.
+   */
   private Route byProperty(String prefix) {
-    String port = property(prefix + "Port");
-    int defaultPort = prefix.equals("http.proxy") ? 80 : 443;
-    try {
-      return tunnel(
-          property(prefix + "Host"), port.isEmpty() ? defaultPort : Integer.parseInt(port), null);
-    } catch (NumberFormatException notAPort) {
-      return new Route.Unusable();
+    for (String each : List.of(prefix, prefix.equals("proxy") ? "https.proxy" : "proxy")) {
+      String port = property(each + "Port");
+      if (port.matches("[+-]?\\d{1,9}") && Integer.parseInt(port) != 0) {
+        return tunnel(property(prefix + "Host"), Integer.parseInt(port), null);
+      }
     }
+    return property(prefix + "Port").matches("0*")
+        ? tunnel(property(prefix + "Host"), prefix.equals("http.proxy") ? 80 : 443, null)
+        : new Route.Unusable();
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.model.Endpoint;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProxySettingsTest {
 
@@ -54,7 +56,7 @@ class ProxySettingsTest {
           https.proxyHost=proxy.example & https.proxyPort=8080 -> proxy.example 8080
           https.proxyHost=proxy.example & socksProxyHost=socks.example -> proxy.example 443
           proxyHost=all.example & proxyPort=3128 -> all.example 3128
-          proxyHost=all.example & proxyPort=3128 & https.proxyHost=own.example -> own.example 443
+          proxyHost=all.example & proxyPort=3128 & https.proxyHost=own.example -> own.example 3128
 
           # a variable has the password of the proxy that the properties name
           https.proxyHost=p.example & https.proxyPort=3128 & HTTPS_PROXY=http://ann:s%40@p.example:3128 -> p.example 3128 ann:s@
@@ -159,6 +161,31 @@ class ProxySettingsTest {
     set("https_proxy=proxy.example:3128 & " + set);
 
     assertThat(routeTo(Endpoint.of(url))).isEqualTo(route);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https.proxyHost=p.example & proxyPort=3128",
+        "proxyHost=p.example & https.proxyPort=3128",
+        "proxyHost=p.example & proxyPort=81 & https.proxyPort=3128",
+        "https.proxyHost= & proxyHost=p.example",
+        "https.proxyHost=p.example & https.proxyPort=0 & proxyPort=3128",
+        "https.proxyHost=p.example & https.proxyPort=x & proxyPort=3128",
+        "https.proxyHost=p.example & https.proxyPort=0",
+        "https.proxyHost=p.example & http.proxyPort=3128 & socksProxyPort=1080"
+      })
+  void takes_the_host_and_port_that_the_jdk_takes(String set) {
+    set(set);
+    properties.forEach(System::setProperty);
+    try {
+      var ofJdk = ProxySelector.getDefault().select(URI.create("https://telemetry.example.org/"));
+      var address = (InetSocketAddress) ofJdk.get(0).address();
+
+      assertThat(routeTo(ENDPOINT)).isEqualTo(address.getHostString() + " " + address.getPort());
+    } finally {
+      properties.keySet().forEach(System::clearProperty);
+    }
   }
 
   @Test
