@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.Silence;
@@ -143,14 +144,10 @@ class IgniteIT extends ServerTrial<Ignite> {
               {configuration: {enableThinClients: false, enableJdbc: false, enableOdbc: false,
                  peerClassLoading: true, walMode: 'Fsync', changeDataCapture: true}}
               """);
-      cluster
-          .node(1)
-          .awaitNext(
-              """
-              {cluster: {nodeState: 'Client'},
-               configuration: {enableRestConnector: false, persistence: false,
-                 changeDataCapture: false}}
-              """);
+      var ofClient =
+          cluster.node(1).awaitNext("{cluster: {nodeState: 'Client'}, configuration: {enableRestConnector: false}}");
+      assertThat(ofClient.get("configuration").propertyNames())
+          .doesNotContain("persistence", "dataRegionCount", "walMode", "changeDataCapture");
       for (var node : cluster.nodes()) {
         node.assertNothingLeftOutOrLeaked();
       }

@@ -68,6 +68,10 @@ public class KafkaIT {
       assertThat(fromController.at("/configuration/brokerRole").asBoolean()).isFalse();
       assertThat(fromController.at("/configuration/controllerRole").asBoolean()).isTrue();
       assertThat(fromController.has("persistentSubscriptions")).isFalse();
+      var ofBrokers =
+          new String[] {"autoCreateTopics", "defaultReplicationFactor", "enableClassicGroupProtocol", "tieredStorage"};
+      assertThat(Messages.keys(fromController.at("/configuration"))).doesNotContain(ofBrokers);
+      assertThat(Messages.keys(fromBroker.at("/configuration"))).contains(ofBrokers);
       assertThat(fromBroker.at("/cluster/nodeState").asString()).isEqualTo("ReadOnlyReplica");
       assertThat(fromBroker.at("/cluster/leaderId"))
           .isEqualTo(fromController.at("/cluster/nodeId"));

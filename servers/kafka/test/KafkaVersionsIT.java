@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.process.ClientSources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
@@ -152,6 +153,22 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
   }
 
   @Test
+  void a_broker_reports_its_tiered_storage() throws Exception {
+    var run = newest();
+    var tier = directory.resolve("tier");
+    ClientSources.compile(run.jdk(), Kafka.classPath(run.version()), "kafka/EmptyTier.java", tier);
+    assertReports(
+        Kafka.alone(run.version(), directory)
+            .set("remote.log.storage.system.enable", "TRUE")
+            .set("remote.log.storage.manager.class.name", "planted.EmptyTier")
+            .set("remote.log.storage.manager.class.path", tier.toString())
+            .set("remote.log.metadata.manager.listener.name", "PLAINTEXT")
+            .set("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
+            .set("rlmm.config.remote.log.metadata.topic.num.partitions", "1"),
+        "{configuration: {tieredStorage: true}}");
+  }
+
+  @Test
   void a_controller_and_a_broker_report_their_own_roles_and_settings() throws Exception {
     var keys = Certificate.createIn(directory).toString();
     var servers = Kafka.apart(newest().version(), directory);
@@ -159,8 +176,7 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         servers
             .get(0)
             .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-            .set("super.users", "User:ANONYMOUS")
-            .set("remote.log.storage.system.enable", "TRUE");
+            .set("super.users", "User:ANONYMOUS");
     var broker =
         servers
             .get(1)
@@ -176,8 +192,7 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
           .node(0)
           .awaitNext(
               """
-              {configuration: {insecure: true, authorizer: true, brokerRole: false,
-                 tieredStorage: true}}
+              {configuration: {insecure: true, authorizer: true, brokerRole: false}}
               """);
       cluster
           .node(1)
