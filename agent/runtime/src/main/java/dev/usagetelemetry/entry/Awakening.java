@@ -75,7 +75,7 @@ final class Awakening implements PrivilegedExceptionAction<AwakeAgent> {
   public AwakeAgent run() throws Exception {
     BiFunction<Instrumentation, Object[], Optional<AwakeAgent>> start =
         (BiFunction<Instrumentation, Object[], Optional<AwakeAgent>>)
-            loader.loadClass(START).getConstructor().newInstance();
+            loader.createForThisJvm(START);
     Object[] fromPremain = {
       dormant, arguments, allArguments, properties, Premain.LOADED_AT_RUN_TIME
     };

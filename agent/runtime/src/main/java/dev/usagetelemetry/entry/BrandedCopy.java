@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Collection;
 import java.util.Set;
 
 /**
@@ -24,21 +25,50 @@ final class BrandedCopy {
    */
   private final Set<String> productClasses;
 
-  BrandedCopy(AgentJar jar, Instrumentation instrumentation)
+  private final String ownArguments;
+
+  /** Null if the jar itself obeys the restrictions in the arguments of other jars. */
+  private final OlderBrand older;
+
+  BrandedCopy(AgentJar jar, String ownArguments, Instrumentation instrumentation)
       throws IOException, ClassNotFoundException {
     ClassLoader loader =
         new URLClassLoader(new URL[] {jar.location()}, IsolatedLoader.platformLoader());
     this.premain = loader.loadClass(Premain.class.getName());
     this.instrumentation = instrumentation;
     this.productClasses = jar.productClasses();
+    this.ownArguments = ownArguments;
+    this.older =
+        OlderBrand.isOlder(premain.getPackage().getImplementationVersion())
+            ? new OlderBrand(jar, ownArguments, instrumentation)
+            : null;
+  }
+
+  /** Starts the vendor's agent, and tells it the arguments of the jars that came before it. */
+  void start(Collection<String> ofEarlierJars) throws ReflectiveOperationException {
+    String arguments = ownArguments;
+    for (String earlier : ofEarlierJars) {
+      arguments = withOptOutFor(earlier, arguments);
+    }
+    call("premain", arguments);
+    for (String earlier : ofEarlierJars) {
+      if (!earlier.isEmpty() && !earlier.equals(ownArguments)) {
+        call("premain", earlier);
+      }
+    }
+  }
+
+  private String withOptOutFor(String ofAnotherJar, String toPass) {
+    return older == null ? toPass : older.withOptOutFor(ofAnotherJar, toPass);
   }
 
   void premain(String arguments) throws ReflectiveOperationException {
-    call("premain", arguments);
+    call("premain", withOptOutFor(arguments, arguments));
   }
 
   void agentmain(String arguments) throws ReflectiveOperationException {
-    call("agentmain", arguments);
+    boolean isQuestion = arguments.startsWith("?");
+    call("agentmain", isQuestion ? arguments : withOptOutFor(arguments, arguments));
   }
 
   private void call(String method, String arguments) throws ReflectiveOperationException {

@@ -146,6 +146,16 @@ final class Dormant implements ClassFileTransformer {
     }
   }
 
+  /**
+   * Shuts this copy down if it has taken its jar's brand for one that nobody has attached, since a
+   * program may be attaching that jar now.
+   */
+  synchronized void giveWayIfBrandIsIgnored() {
+    if (loader.ignoresBrand()) {
+      giveWay();
+    }
+  }
+
   private synchronized void giveWay() {
     woken = true;
     instrumentation.removeTransformer(this);
@@ -180,8 +190,7 @@ final class Dormant implements ClassFileTransformer {
     }
     // Workers is in the isolated class loader, so it can be called only through a JDK interface.
     BiPredicate<String, Map<String, String>> isThisProcessAWorker =
-        (BiPredicate<String, Map<String, String>>)
-            loader.loadClass(WORKERS_CLASS).getConstructor().newInstance();
+        (BiPredicate<String, Map<String, String>>) loader.createForThisJvm(WORKERS_CLASS);
     return isThisProcessAWorker.test(arguments, properties) ? wakeUp() : null;
   }
 
@@ -355,7 +364,7 @@ final class Dormant implements ClassFileTransformer {
           new Awakening(this, loader, arguments, allArguments, properties, instrumentation).start();
       if (started == null) {
         instrumentation.removeTransformer(this);
-      } else if (branded != null) {
+      } else if (branded != null || loader.ignoresBrand()) {
         started.standBy();
       }
       agent = started;

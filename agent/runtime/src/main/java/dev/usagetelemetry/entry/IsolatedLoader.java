@@ -75,6 +75,25 @@ final class IsolatedLoader extends ClassLoader {
     return loader;
   }
 
+  /**
+   * Creates an instance of a class that reads the agent's settings for this JVM. It does not see
+   * the brand of a jar that nobody has attached. The command line does not come this way, since it
+   * is about the jar that the user has named.
+   */
+  Object createForThisJvm(String className) throws ReflectiveOperationException {
+    Class<?> type = loadClass(className);
+    try {
+      jar().ignoreBrandIfDetached();
+    } catch (IOException unreadable) {
+      throw new ClassNotFoundException(className, unreadable);
+    }
+    return type.getConstructor().newInstance();
+  }
+
+  boolean ignoresBrand() {
+    return jar != null && jar.ignoresBrand();
+  }
+
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     if (name.equals(TYPED)) {

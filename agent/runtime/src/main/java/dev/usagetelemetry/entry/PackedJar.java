@@ -27,6 +27,11 @@ final class PackedJar {
       "Usage telemetry: the agent's jar was overwritten while this JVM used it. Restart the"
           + " server.";
 
+  private static final String BRAND = "agent/brand.properties";
+
+  /** The folder in which a branded jar keeps the plain jar's indexes of profiles. */
+  private static final String UNBRANDED = "agent/unbranded/";
+
   private final CodeSource source;
   private final boolean isOldJvm;
 
@@ -38,10 +43,22 @@ final class PackedJar {
 
   private JarFile jar;
   private boolean isChanged;
+  private volatile boolean ignoresBrand;
 
   PackedJar(CodeSource source, boolean isOldJvm) {
     this.source = source;
     this.isOldJvm = isOldJvm;
+  }
+
+  /** Makes a branded jar read like the plain jar from now on, if nobody has attached it. */
+  void ignoreBrandIfDetached() throws IOException {
+    ZipEntry brand = open().getEntry(BRAND);
+    ignoresBrand =
+        brand != null && brand.getSize() != 0 && DetachedBrand.isDetached(source.getLocation());
+  }
+
+  boolean ignoresBrand() {
+    return ignoresBrand;
   }
 
   /**
@@ -49,7 +66,7 @@ final class PackedJar {
    * bundled file, since a vendor adds such entries when branding the jar.
    */
   byte[] resource(String name) throws IOException {
-    byte[] asItIs = entry("agent/".concat(name));
+    byte[] asItIs = entry((ignoresBrand ? UNBRANDED : "agent/").concat(name));
     return asItIs == null ? readPacked(name) : asItIs;
   }
 

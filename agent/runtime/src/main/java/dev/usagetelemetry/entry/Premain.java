@@ -110,6 +110,9 @@ public final class Premain {
         Question.answer(text, ALL_ARGUMENTS, WATCHING);
       } else {
         LOADED_AT_RUN_TIME.add(text);
+        for (Dormant earlier : WATCHING) {
+          earlier.giveWayIfBrandIsIgnored();
+        }
         enter(arguments, instrumentation);
       }
     } catch (Throwable unanswered) {

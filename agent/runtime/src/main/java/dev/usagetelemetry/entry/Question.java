@@ -84,9 +84,9 @@ final class Question {
     }
     Dormant first = watching.get(0);
     try {
-      Class<?> answer = new IsolatedLoader(Premain.ownJar()).loadClass(DORMANT_ANSWER);
+      Object answer = new IsolatedLoader(Premain.ownJar()).createForThisJvm(DORMANT_ANSWER);
       BiFunction<String, Map<String, String>, String> answerFromSettings =
-          (BiFunction<String, Map<String, String>, String>) answer.getConstructor().newInstance();
+          (BiFunction<String, Map<String, String>, String>) answer;
       return answerFromSettings.apply(first.arguments(), first.properties());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownSettings) {
       // Answer without the settings: the agent's jar may be gone, or a SecurityManager may forbid a

@@ -81,7 +81,7 @@ final class SeveralJars {
         branded.premain(arguments);
       }
     } else if (isBranded && !isFirstJarBranded) {
-      start(new BrandedCopy(jar, instrumentation), arguments);
+      start(new BrandedCopy(jar, arguments, instrumentation));
     } else if (!isPlainAfterBranded) {
       return false;
     }
@@ -89,17 +89,12 @@ final class SeveralJars {
     return true;
   }
 
-  private void start(BrandedCopy copy, String arguments) throws ReflectiveOperationException {
+  private void start(BrandedCopy copy) throws ReflectiveOperationException {
     for (Dormant plain : watching) {
       plain.standBy(copy);
     }
     branded = copy;
-    copy.premain(arguments);
-    for (String earlier : new LinkedHashSet<>(allArguments)) {
-      if (!earlier.isEmpty() && !earlier.equals(arguments)) {
-        copy.premain(earlier);
-      }
-    }
+    copy.start(new LinkedHashSet<>(allArguments));
   }
 
   /**
@@ -112,6 +107,7 @@ final class SeveralJars {
     for (URL each : Collections.list(Premain.classFileInEachJar())) {
       AgentJar jar = new AgentJar(each);
       if (!namedJars.contains(jar.id())
+          && !(jar.isBranded() && DetachedBrand.isDetached(jar.location()))
           && (next == null || (jar.isBranded() && !next.isBranded()))) {
         next = jar;
       }

@@ -12,6 +12,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,11 @@ public final class Profiles {
   private static final String INDEX = "/profiles.index";
   private static final String HEADERS = "/profiles.heads";
   private static final String HISTORY = "/fields.history";
+
+  /**
+   * The folder in which a vendor's jar has an empty file for each profile that the vendor added.
+   */
+  public static final String ADDED = "/added/";
 
   private final HookIndex index;
   private final Map<String, Profile> operators;
@@ -131,6 +137,21 @@ public final class Profiles {
    */
   public Set<String> customIds() {
     return operators.keySet();
+  }
+
+  /** Returns {@link #customIds}, and those of {@code brandedFor} that the vendor has written. */
+  public Set<String> ownIds(List<String> brandedFor) {
+    if (brandedFor.isEmpty()) {
+      return customIds();
+    }
+    var ids = new HashSet<>(customIds());
+    for (var id : brandedFor) {
+      // The agent's class loader has no URLs, and its streams read from memory.
+      if (Profiles.class.getResourceAsStream(ADDED.concat(id)) != null) {
+        ids.add(id);
+      }
+    }
+    return ids;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.usagetelemetry.settings;
 
 import dev.usagetelemetry.entry.Typed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,11 @@ public final class Brand {
     } catch (IOException | BadSetting damaged) {
       throw new BadSetting("brand", Origin.of(Origin.Kind.VENDORS_JAR), "cannot be read");
     }
+  }
+
+  /** Parses the vendor's settings of another jar. */
+  public static Map<String, String> parse(String text) throws BadSetting {
+    return SettingsFile.read(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**

@@ -263,6 +263,9 @@ class LogTableTest {
       case FORBIDDEN ->
           onStandardError(
               "[Grant the jar](troubleshooting.md#the-securitymanager-forbids-the-agent) that permission.");
+      case OLDER_BRAND ->
+          onStandardError(
+              "Those arguments restrict or redirect the messages, so the agent has [opted out for you](troubleshooting.md#the-agent-is-attached-twice).");
       case JAR_OVERWRITTEN ->
           onStandardError("Next time, replace the jar with `mv` or `install`, and not with `cp`.");
     };

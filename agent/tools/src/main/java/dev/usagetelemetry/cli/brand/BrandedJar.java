@@ -9,6 +9,7 @@ import dev.usagetelemetry.instrument.HookLineWriter;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileHeaderWriter;
+import dev.usagetelemetry.recognize.Profiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,7 @@ final class BrandedJar {
   /** Adds a profile with its JSON text. It replaces a built-in profile with the same id. */
   void add(Profile profile, String text) {
     files.put(PROFILES + profile.id() + ".json", text.getBytes(UTF_8));
+    add("agent" + Profiles.ADDED + profile.id(), "");
     addedProfiles.put(profile.id(), profile);
   }
 
@@ -88,6 +90,7 @@ final class BrandedJar {
     add(FORMAT, "1\n");
     try (var from = new JarFile(ours.toFile(), false);
         var out = new JarOutputStream(Files.newOutputStream(to, CREATE_NEW, WRITE))) {
+      keepUnbranded(from);
       for (var entry : Collections.list(from.entries())) {
         if (!files.containsKey(entry.getName()) && !isSignature(entry.getName())) {
           put(out, entry.getName(), entry.getTime(), content(from, entry));
@@ -96,6 +99,20 @@ final class BrandedJar {
       var time = from.getEntry(INDEX).getTime();
       for (var file : files.entrySet()) {
         put(out, file.getKey(), time, file.getValue());
+      }
+    }
+  }
+
+  /**
+   * Keeps a copy of the plain jar's indexes, which the agent reads if this jar only lies on the
+   * class path. A jar that is branded again has that copy already.
+   */
+  private void keepUnbranded(JarFile from) throws IOException {
+    for (var name : List.of(INDEX, HEADERS)) {
+      var copy = name.replace("agent/", "agent/unbranded/");
+      var entry = from.getEntry(from.getEntry(copy) == null ? name : copy);
+      try (var in = from.getInputStream(entry)) {
+        files.put(copy, in.readAllBytes());
       }
     }
   }
