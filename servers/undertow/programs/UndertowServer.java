@@ -53,7 +53,6 @@ public final class UndertowServer {
     port = Integer.parseInt(arguments[0]);
     keys = arguments.length > 1 ? arguments[1] : "";
     PATHS.addPrefixPath("/PLANTED", UndertowServer::does);
-    // Most programs keep the server, to stop it later. The agent forgets one that nobody keeps.
     server =
         Undertow.builder()
             .setIoThreads(2)

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.attach;
 
+import dev.usagetelemetry.capture.Retention;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.HookStates;
@@ -38,15 +39,18 @@ public final class Answers {
 
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
+  private final @Nullable Retention retention;
 
   /**
    * Creates the responder to the command line's questions.
    *
    * @param telemetry null until the agent's reporting thread has started
    */
-  public Answers(AgentContext context, @Nullable Telemetry telemetry) {
+  public Answers(
+      AgentContext context, @Nullable Telemetry telemetry, @Nullable Retention retention) {
     this.context = context;
     this.telemetry = telemetry;
+    this.retention = retention;
   }
 
   /**
@@ -146,7 +150,7 @@ public final class Answers {
     return server.hasEverStarted() ? AgentState.WAITING : AgentState.SEEN;
   }
 
-  private static void preview(Reporting reporting, JsonGenerator answer) throws IOException {
+  private void preview(Reporting reporting, JsonGenerator answer) throws IOException {
     var reporter = reporting.reporter();
     collectGarbage();
     var begin = System.nanoTime();
@@ -172,8 +176,12 @@ public final class Answers {
    * Forces a garbage collection, so that a preview lacks the objects that the server has released,
    * as a later report would. This pauses the server, but only when a person runs a command.
    */
-  private static void collectGarbage() {
-    System.gc();
+  private void collectGarbage() {
+    if (retention == null) {
+      System.gc();
+    } else {
+      retention.collectOtherGarbage();
+    }
   }
 
   /**

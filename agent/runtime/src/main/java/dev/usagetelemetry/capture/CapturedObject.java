@@ -19,16 +19,31 @@ final class CapturedObject {
   private final WeakReference<Object> object;
   private final @Nullable Object value;
   private final long captured = System.currentTimeMillis();
-  private volatile long seen = captured;
+  private volatile long seen;
   private volatile long foundGone;
+  private volatile boolean isOutdated;
 
   CapturedObject(Object object) {
     this.object = new WeakReference<>(object);
     this.value = isValue(object) ? object : null;
   }
 
+  /** Returns the object without noting the time, which would slow down a hook. */
+  @Nullable Object peek() {
+    return value == null ? object.get() : value;
+  }
+
+  /** Returns whether the object was captured for a server that has stopped since. */
+  boolean isOutdated() {
+    return isOutdated;
+  }
+
+  void setOutdated(boolean isOutdated) {
+    this.isOutdated = isOutdated;
+  }
+
   @Nullable Object object() {
-    var alive = value == null ? object.get() : value;
+    var alive = peek();
     if (alive != null) {
       seen = System.currentTimeMillis();
     } else if (foundGone == 0) {
@@ -60,7 +75,7 @@ final class CapturedObject {
   }
 
   long lastSeenAt() {
-    return seen;
+    return seen == 0 ? captured : seen;
   }
 
   long foundGoneAt() {

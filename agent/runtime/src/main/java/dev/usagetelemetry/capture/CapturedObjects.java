@@ -6,6 +6,7 @@ import dev.usagetelemetry.model.Hook.Meaning;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,17 @@ public final class CapturedObjects {
 
   private volatile @Nullable ServerQueue queuedServers;
 
+  /**
+   * When hooks first fired in each class loader, by a class of that loader, in milliseconds since
+   * the epoch. Guarded by its own lock.
+   */
+  private final Map<Class<?>, Long> firstFiredAt;
+
+  private volatile long firstStartedAt;
+  private @Nullable LoadedFacts loadedFacts;
+
   public CapturedObjects() {
+    firstFiredAt = new WeakHashMap<>(2);
     singles = new ConcurrentHashMap<>();
     sets = new ConcurrentHashMap<>();
     unknown = new ConcurrentHashMap<>(0);
@@ -64,6 +75,8 @@ public final class CapturedObjects {
    * class loader of {@code woven}, one application's copy of a hooked class.
    */
   CapturedObjects(CapturedObjects all, Class<?> woven) {
+    firstFiredAt = all.firstFiredAt;
+    loadedFacts = all.loadedFacts();
     singles = all.singles;
     sets = all.sets;
     unknown = all.unknown;
@@ -71,13 +84,26 @@ public final class CapturedObjects {
   }
 
   public void keep(Hook hook, Class<?> woven, @Nullable Object object) {
-    var reference = new WeakReference<Class<?>>(woven);
-    latest = reference;
+    var reference = latest;
+    var previous = reference == null ? null : reference.get();
+    if (reference == null || previous != woven) {
+      if (previous == null || previous.getClassLoader() != woven.getClassLoader()) {
+        synchronized (firstFiredAt) {
+          firstFiredAt.putIfAbsent(woven, System.currentTimeMillis());
+        }
+      }
+      reference = new WeakReference<>(woven);
+      latest = reference;
+    }
     if (hook.meaning() == Meaning.STARTED) {
       if (hook.effect() == Effect.KEEP_FIRST && object != null) {
         keepFirstThatRuns(hook.slot(), reference, object);
         return;
       }
+      started = reference;
+    } else if (hook.meaning() == Meaning.PRESENT
+        && started != reference
+        && isFirstOwnClass(woven)) {
       started = reference;
     }
     if (object == null) {
@@ -102,12 +128,46 @@ public final class CapturedObjects {
           singles.put(hook.slot(), new CapturedObject(object));
         }
       }
-    } else if (effect == Effect.KEEP_LATEST || single(hook.slot()) == null) {
-      singles.put(hook.slot(), new CapturedObject(object));
-      if (effect == Effect.KEEP_LATEST) {
-        unknown.remove(hook.slot());
+    } else if (effect == Effect.KEEP_LATEST) {
+      if (ofRunningServer(hook.slot()) != object) {
+        singles.put(hook.slot(), new CapturedObject(object));
       }
+      unknown.remove(hook.slot());
+    } else if (ofRunningServer(hook.slot()) == null) {
+      singles.put(hook.slot(), new CapturedObject(object));
     }
+  }
+
+  /**
+   * Returns whether this is the first of the product's classes whose hook has fired, or a newer
+   * copy of it. In a profile without {@code started}, that class stands for the server.
+   */
+  private boolean isFirstOwnClass(Class<?> woven) {
+    var known = started;
+    var first = known == null ? null : known.get();
+    return first == null || first.getName().equals(woven.getName());
+  }
+
+  private @Nullable Object ofRunningServer(String slot) {
+    var kept = singles.get(slot);
+    return kept == null || kept.isOutdated() ? null : kept.peek();
+  }
+
+  /**
+   * Marks the object under this name as that of a stopped server, so that even a hook with {@code
+   * "keep": "first"} replaces it. Until then it stays readable, since the next server may share it.
+   */
+  void setOutdated(String slot, boolean isOutdated) {
+    var kept = singles.get(slot);
+    if (kept != null) {
+      kept.setOutdated(isOutdated);
+    }
+  }
+
+  /** Returns whether the set with this name has an element. */
+  boolean hasAny(String slot) {
+    var set = sets.get(slot);
+    return set != null && !set.isEmpty();
   }
 
   /**
@@ -210,7 +270,7 @@ public final class CapturedObjects {
   /**
    * Returns whether what was captured under this name is lost, because it was garbage collected or
    * there were too many objects. An emptied set is lost only if it held started servers and no stop
-   * was seen: a program may drop its {@code Undertow} object and still serve.
+   * was seen: a program may drop its server's object and still serve.
    */
   boolean isGone(String slot) {
     return isFull(slot) || findGoneObject(slot) != null;
@@ -252,6 +312,35 @@ public final class CapturedObjects {
         : set.contains(object);
   }
 
+  /** Records the server's first start, by which it has unpacked any jars of its own. */
+  public void recordFirstStart() {
+    firstStartedAt = System.currentTimeMillis();
+  }
+
+  synchronized LoadedFacts loadedFacts() {
+    if (loadedFacts == null) {
+      loadedFacts = new LoadedFacts(this::inUseSince);
+    }
+    return loadedFacts;
+  }
+
+  /**
+   * Returns the time by which the files of a class's loader were in place: the server's start or,
+   * for an application that was deployed later, its first hook. {@link Long#MAX_VALUE} if no hook
+   * has fired in that loader or below it.
+   */
+  private long inUseSince(Class<?> type) {
+    var since = Long.MAX_VALUE;
+    synchronized (firstFiredAt) {
+      for (var fired : firstFiredAt.entrySet()) {
+        if (CustomLoaders.outlives(type.getClassLoader(), fired.getKey())) {
+          since = Math.min(since, fired.getValue());
+        }
+      }
+    }
+    return Math.max(since, firstStartedAt);
+  }
+
   @Nullable Class<?> hostClass() {
     var reference = started == null ? latest : started;
     return reference == null ? null : reference.get();
@@ -263,6 +352,12 @@ public final class CapturedObjects {
   public @Nullable ClassLoader loader() {
     var woven = hostClass();
     return woven == null ? null : woven.getClassLoader();
+  }
+
+  /** Returns the single object under this name, without noting that it was seen. */
+  @Nullable Object peek(String slot) {
+    var kept = singles.get(slot);
+    return kept == null ? null : kept.peek();
   }
 
   @Nullable Object single(String slot) {

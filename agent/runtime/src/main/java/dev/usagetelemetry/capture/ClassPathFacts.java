@@ -46,8 +46,7 @@ final class ClassPathFacts {
    * null if the key is missing, or the file is missing, unreadable or too large.
    */
   static @Nullable String resource(Class<?> near, String path, String key) {
-    var loader = near.getClassLoader();
-    try (var in = open(loader == null ? ClassLoader.getSystemClassLoader() : loader, path)) {
+    try (var in = open(loaderOf(near), path)) {
       if (in == null) {
         return null;
       }
@@ -74,12 +73,32 @@ final class ClassPathFacts {
       // resources.
       return loader.getResourceAsStream(path);
     }
+    var other = outsideAgent(loader, path);
+    return other == null ? null : other.openStream();
+  }
+
+  /** Returns the URL of the file that {@link #resource} reads; null if there is none. */
+  static @Nullable URL findResource(Class<?> near, String path) {
+    try {
+      var first = loaderOf(near).getResource(path);
+      return first == null || !isInAgent(first) ? first : outsideAgent(loaderOf(near), path);
+    } catch (IOException | IllegalArgumentException unreadable) {
+      return null;
+    }
+  }
+
+  private static @Nullable URL outsideAgent(ClassLoader loader, String path) throws IOException {
     for (var resource : Collections.list(loader.getResources(path))) {
       if (!isInAgent(resource)) {
-        return resource.openStream();
+        return resource;
       }
     }
     return null;
+  }
+
+  private static ClassLoader loaderOf(Class<?> type) {
+    var loader = type.getClassLoader();
+    return loader == null ? ClassLoader.getSystemClassLoader() : loader;
   }
 
   private static boolean isInAgent(URL resource) {
@@ -119,15 +138,46 @@ final class ClassPathFacts {
    * null if there is none, or if it is this agent's jar.
    */
   static @Nullable String manifest(Class<?> of, String key) {
+    var manifest = manifestOf(of);
+    return manifest == null ? null : manifest.getMainAttributes().getValue(key);
+  }
+
+  /** Returns an attribute as the JVM reads it for a package, which can have its own section. */
+  static @Nullable String manifestOfPackage(Class<?> of, String key) {
+    var manifest = manifestOf(of);
+    if (manifest == null) {
+      return null;
+    }
+    var section = manifest.getAttributes(of.getPackageName().replace('.', '/') + "/");
+    var own = section == null ? null : section.getValue(key);
+    return own == null ? manifest.getMainAttributes().getValue(key) : own;
+  }
+
+  /**
+   * Returns the file that is opened to read the manifest of a class; null if there is none, or if
+   * the server's loader reads the manifest from a file that it has kept open.
+   */
+  static @Nullable File fileOfManifest(Class<?> of) {
+    var source = of.getProtectionDomain().getCodeSource();
+    if (source == null || source.getLocation() == null) {
+      return null;
+    }
+    var application = APPLICATION.matcher(source.getLocation().toString());
+    if (!application.matches()) {
+      return ChangedFiles.behind(source.getLocation());
+    }
+    var root = ChangedFiles.at(application.group(1));
+    return root.isDirectory() ? new File(root, JarFile.MANIFEST_NAME) : root;
+  }
+
+  private static @Nullable Manifest manifestOf(Class<?> of) {
     var source = of.getProtectionDomain().getCodeSource();
     if (source == null || source.getLocation() == null) {
       return null;
     }
     try {
       var manifest = manifest(source.getLocation());
-      return manifest == null || isOfAgent(manifest)
-          ? null
-          : manifest.getMainAttributes().getValue(key);
+      return isOfAgent(manifest) ? null : manifest;
     } catch (IOException | URISyntaxException | IllegalArgumentException noJar) {
       return null;
     }

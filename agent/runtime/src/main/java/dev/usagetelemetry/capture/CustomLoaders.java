@@ -1,5 +1,6 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.model.JvmClasses;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class CustomLoaders {
   private final JvmClasses jvm;
   private final ClassLoader system = ClassLoader.getSystemClassLoader();
   private final @Nullable ClassLoader platform = system.getParent();
+  private final @Nullable ClassLoader ofAgentEntry = AwakeAgent.class.getClassLoader();
 
   private volatile @Nullable WeakReference<ClassLoader> first;
   private volatile boolean areSeveral;
@@ -31,16 +33,21 @@ final class CustomLoaders {
    *     nor the agent's
    */
   boolean add(@Nullable ClassLoader loader) {
-    return loader != null && !areSeveral && isCustom(loader) && !isFirst(loader) && addNew(loader);
+    return loader != null && !areSeveral && !isFirst(loader) && isCustom(loader) && addNew(loader);
   }
 
   private synchronized boolean addNew(ClassLoader loader) {
     if (first == null) {
       first = new WeakReference<>(loader);
+      return true;
     } else if (!isFirst(loader)) {
       areSeveral = true;
     }
-    return true;
+    return areSeveral;
+  }
+
+  boolean areSeveral() {
+    return areSeveral;
   }
 
   /**
@@ -49,6 +56,7 @@ final class CustomLoaders {
    */
   boolean hasNoneBesidesLoaderOf(Class<?> type) {
     if (!hasSeenEarlierClasses && !areSeveral) {
+      add(type.getClassLoader());
       for (var loaded : jvm.loaded()) {
         add(loaded.getClassLoader());
       }
@@ -62,7 +70,53 @@ final class CustomLoaders {
     return loader != null && known != null && known.get() == loader;
   }
 
-  private boolean isCustom(ClassLoader loader) {
-    return loader != system && loader != platform && !Retention.isHelper(loader);
+  /** Returns whether a class loader is neither the JDK's nor the agent's. */
+  boolean isCustom(@Nullable ClassLoader loader) {
+    if (loader == null || loader == system || loader == platform || loader == ofAgentEntry) {
+      return false;
+    }
+    var name = loader.getClass().getName();
+    return !isInternalToJdk(name) && !name.equals("dev.usagetelemetry.entry.IsolatedLoader");
+  }
+
+  /**
+   * Returns whether the JDK uses a class of loaders for its own purposes, such as reflection, XSLT
+   * or scripts. Those of {@code jdk.internal.loader} load a module layer, which may be a plug-in.
+   */
+  private static boolean isInternalToJdk(String className) {
+    return className.startsWith("sun.")
+        || className.startsWith("com.sun.org.apache.")
+        || (className.startsWith("jdk.") && !className.startsWith("jdk.internal.loader."));
+  }
+
+  /**
+   * Returns the class whose loader limits how long an object may be kept alive: the instrumented
+   * class or the object's class, whichever has the shorter-lived loader. Null if neither loader is
+   * sure to outlive the other.
+   */
+  static @Nullable Class<?> ownerOf(Object object, Class<?> woven) {
+    var owner = outlives(object.getClass().getClassLoader(), woven) ? woven : object.getClass();
+    return outlives(woven.getClassLoader(), owner) ? owner : null;
+  }
+
+  /**
+   * Returns whether a loader lives at least as long as a class: it is the system loader, the
+   * class's loader, or an ancestor of either.
+   */
+  static boolean outlives(@Nullable ClassLoader loader, Class<?> type) {
+    return isAtOrAbove(loader, type.getClassLoader()) || isOfTheJvm(loader);
+  }
+
+  /** Returns whether a loader is the system loader or an ancestor, and so is never discarded. */
+  static boolean isOfTheJvm(@Nullable ClassLoader loader) {
+    return isAtOrAbove(loader, ClassLoader.getSystemClassLoader());
+  }
+
+  private static boolean isAtOrAbove(@Nullable ClassLoader loader, @Nullable ClassLoader child) {
+    var at = child;
+    while (at != null && at != loader) {
+      at = at.getParent();
+    }
+    return at == loader;
   }
 }

@@ -92,7 +92,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
     var host = captured.hostClass();
     return host == null || !Expr.Resource.isWithinClassPath(expr.path())
         ? null
-        : ClassPathFacts.resource(host, expr.path(), expr.key());
+        : readings.resource(host, expr.path(), expr.key());
   }
 
   @Override
@@ -103,7 +103,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
   @Override
   public @Nullable Object manifest(Expr.Manifest expr, @Nullable Object it) {
     var of = classNear(expr.of(), it);
-    return of == null ? null : ClassPathFacts.manifest(of, expr.key());
+    return of == null ? null : readings.manifest(of, expr.key());
   }
 
   /**
@@ -178,6 +178,10 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
         var value = KeyedValue.find(map, key);
         return value == null ? arguments[1] : value;
       }
+    }
+    // Test the name here, so that other calls do not load the class SpringBeans.
+    if (method.startsWith("getBean") && SpringBeans.mayCreateBean(target, method)) {
+      return new SpringBeans(target, members).read(method, arguments);
     }
     return members.read(target, method, arguments);
   }

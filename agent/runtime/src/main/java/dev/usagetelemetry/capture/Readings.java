@@ -41,7 +41,9 @@ public final class Readings {
   private final DerivedFromText derived;
   private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
   private final SkippedOperands skipped = new SkippedOperands();
+  private final JvmClasses jvm;
   private @Nullable Field upstreamVersion;
+  private boolean readsCurrentFiles;
 
   public Readings(
       Map<String, List<Expr>> lets,
@@ -65,6 +67,7 @@ public final class Readings {
       Consumer<Class<?>> opener,
       JvmClasses jvm) {
     this.counts = counts;
+    this.jvm = jvm;
     this.lets = lets;
     this.captured = captured;
     this.members = new Members(opener);
@@ -80,6 +83,27 @@ public final class Readings {
             new LoadedClasses(jvm),
             derived);
     this.perElementLets = PerElementLets.in(lets);
+  }
+
+  /**
+   * Makes {@code resource} and {@code manifest} read files as they are now, and not as the server
+   * has loaded them. An opt-out in a file counts whenever it is written.
+   */
+  public Readings withCurrentFiles() {
+    readsCurrentFiles = true;
+    return this;
+  }
+
+  @Nullable String resource(Class<?> near, String path, String key) {
+    return readsCurrentFiles
+        ? ClassPathFacts.resource(near, path, key)
+        : captured.loadedFacts().resource(near, path, key, jvm);
+  }
+
+  @Nullable String manifest(Class<?> of, String key) {
+    return readsCurrentFiles
+        ? ClassPathFacts.manifest(of, key)
+        : captured.loadedFacts().manifest(of, key, jvm);
   }
 
   /**

@@ -49,6 +49,11 @@ final class WeakIdentitySet {
     keys.remove(new Key(object, null));
   }
 
+  synchronized boolean isEmpty() {
+    expunge();
+    return keys.isEmpty();
+  }
+
   synchronized boolean contains(Object object) {
     return keys.containsKey(new Key(object, null));
   }

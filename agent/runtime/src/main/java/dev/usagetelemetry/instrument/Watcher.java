@@ -74,7 +74,12 @@ public final class Watcher implements AwakeAgent {
 
   @Override
   public void noteClassLoader(ClassLoader loader) {
-    receiver.loading(loader);
+    try {
+      receiver.loading(loader);
+    } catch (Throwable failure) {
+      // The class that is being loaded must still get its hooks.
+      receiver.recordError("a class loader", failure);
+    }
   }
 
   private @Nullable String lines(String internalName) {

@@ -54,4 +54,7 @@ public interface JvmClasses {
 
   /** Opens all packages of a module to the agent, for a library that is on the module path. */
   default void open(Module module) {}
+
+  /** Opens the package of one class to the agent, even a package of the JDK. */
+  default void openPackageOf(Class<?> type) {}
 }

@@ -78,6 +78,11 @@ public final class Server {
     return counters;
   }
 
+  /** Returns the hooks that are in place so far. */
+  public Iterable<Hook> placedHooks() {
+    return placed;
+  }
+
   boolean hasPlaced(Hook hook) {
     return placed.contains(hook);
   }
@@ -366,7 +371,10 @@ public final class Server {
       return;
     }
     startedAt = nanos;
-    firstStartedAt = everStarted ? firstStartedAt : startedAt;
+    if (!everStarted) {
+      firstStartedAt = startedAt;
+      captured.recordFirstStart();
+    }
     everStarted = true;
     stopped = false;
     var running = loop;

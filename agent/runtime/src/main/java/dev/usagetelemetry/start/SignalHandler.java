@@ -18,6 +18,7 @@ import dev.usagetelemetry.wiring.InstrumentedClasses;
 import dev.usagetelemetry.wiring.Telemetry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class SignalHandler implements SignalReceiver {
 
   private final AgentContext context;
   private final List<String> loadedAtRunTime;
+  private final Set<String> ownProfiles;
 
   private volatile @Nullable Retention retention;
   private @Nullable Thread thread;
@@ -39,6 +41,7 @@ final class SignalHandler implements SignalReceiver {
   SignalHandler(AgentContext context, List<String> loadedAtRunTime) {
     this.context = context;
     this.loadedAtRunTime = loadedAtRunTime;
+    this.ownProfiles = context.profiles().ownIds(context.settings().brandedFor());
   }
 
   @Override
@@ -154,7 +157,7 @@ final class SignalHandler implements SignalReceiver {
 
   @Override
   public void answer(String question) {
-    new Answers(context, telemetry).writeAnswerTo(question);
+    new Answers(context, telemetry, retention).writeAnswerTo(question);
   }
 
   @Override
@@ -197,18 +200,16 @@ final class SignalHandler implements SignalReceiver {
     var fields = hook.valueToCapture().fields();
     var taken = fields.isEmpty() ? captured : read(hook, captured, fields);
     server.captured().keep(hook, host, taken);
-    if (taken != null && needsKeeping(hook, host)) {
-      retention().keep(server.captured(), hook, host, taken);
-    }
+    retain(hook, server, host, taken);
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());
       }
       var isNew = !server.isRunning();
       server.started();
-      updateRetention(server);
       wake();
       if (isNew) {
+        updateRetention(server);
         requestConsentCheck();
       }
     } else if (hook.capturesConfiguration()) {
@@ -244,7 +245,7 @@ final class SignalHandler implements SignalReceiver {
     }
   }
 
-  private synchronized Retention retention() {
+  private synchronized Retention createRetention() {
     var known = retention;
     if (known == null) {
       known = new Retention(new InstrumentedClasses(context.instrumentation()));
@@ -253,18 +254,36 @@ final class SignalHandler implements SignalReceiver {
     return known;
   }
 
+  private void retain(Hook hook, Server server, Class<?> host, @Nullable Object taken) {
+    // A static start method captures no object, so its class stands for the server.
+    var object = taken == null && hook.meaning() == Hook.Meaning.STARTED ? host : taken;
+    var known = retention;
+    if (object == null) {
+      return;
+    } else if (hook.effect() == Hook.Effect.DROP) {
+      if (known != null) {
+        known.remove(hook, object);
+      }
+    } else if (needsKeeping(hook, server, host, object)) {
+      (known == null ? createRetention() : known).keep(server.captured(), hook, host, object);
+    }
+  }
+
   /**
-   * Returns whether the agent must hold a strong reference to the object that a hook captures. With
-   * the plain jar and only built-in profiles, that is needed only if the system class loader loaded
-   * {@code host}; otherwise the server's launcher or container keeps the object alive.
+   * Returns whether the agent must keep a captured object alive. A built-in profile needs only its
+   * server. The plain jar leaves even that to the launcher or container that has loaded the server,
+   * so that such a start loads no class for this.
    */
-  private boolean needsKeeping(Hook hook, Class<?> host) {
+  private boolean needsKeeping(Hook hook, Server server, Class<?> host, Object taken) {
+    if (ownProfiles.contains(hook.profile())) {
+      return RetentionRule.holdsForOwnProfile(hook, server, taken);
+    }
     var settings = context.settings();
-    return (hook.effect() == Hook.Effect.KEEP_FIRST || hook.effect() == Hook.Effect.KEEP_LATEST)
-        && hook.meaning() != Hook.Meaning.STOPPING
+    return hook.meaning() == Hook.Meaning.STARTED
         && (settings.isBranded()
             || !settings.profiles().isEmpty()
-            || host.getClassLoader() == ClassLoader.getSystemClassLoader());
+            || host.getClassLoader() == ClassLoader.getSystemClassLoader())
+        && RetentionRule.seesStopOf(taken, hook, server);
   }
 
   private static boolean isOfAnyListener(Hook hook) {

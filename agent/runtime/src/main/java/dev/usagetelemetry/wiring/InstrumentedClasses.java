@@ -32,6 +32,11 @@ public final class InstrumentedClasses implements JvmClasses {
     Modules.open(instrumentation, module);
   }
 
+  @Override
+  public void openPackageOf(Class<?> type) {
+    Modules.open(instrumentation, type);
+  }
+
   private static Class<?>[] orNone(Class<?> @Nullable [] classes) {
     return classes == null ? new Class<?>[0] : classes;
   }

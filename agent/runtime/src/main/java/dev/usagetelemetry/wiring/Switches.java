@@ -85,7 +85,7 @@ final class Switches {
 
   private boolean switchOf(Server server) {
     var profile = profileOf(server);
-    var readings = new ServerReaders(context, server).readings(profile, false);
+    var readings = new ServerReaders(context, server).readings(profile, false).withCurrentFiles();
     var condition = profile.optOut();
     Callable<Boolean> reading =
         () -> {

@@ -1,0 +1,146 @@
+package dev.usagetelemetry.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Profile;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What the agent holds and reads while servers come and go in one JVM. */
+class RestartsTest {
+
+  private static final Profile PROFILE =
+      OneServer.profile(
+          """
+          "capture": {
+            "server": { "on": "exit of a.B.start()", "means": "started" },
+            "listeners": { "on": "exit of a.C.open()", "keep": "all", "until": "entry of a.C.close()", "means": "started" },
+            "options": { "on": "construction of a.Options()" },
+            "pool": { "on": "construction of a.Pool()", "keep": "first" }
+          }
+          """);
+
+  private final Class<?> ofPlugIn = new CopyingLoader(null).copy(RetentionTest.Part.class);
+  private final CapturedObjects captured = new CapturedObjects();
+  private Retention retention = new Retention(() -> new Class<?>[0]);
+
+  RestartsTest() throws Exception {}
+
+  @Test
+  void the_first_object_of_a_new_server_replaces_that_of_the_stopped_one() {
+    capture("pool", 11);
+    capture("server", new Object());
+    stop();
+    capture("pool", 55);
+    capture("pool", 66);
+    capture("server", new Object());
+
+    assertThat(captured.single("pool")).isEqualTo(55);
+  }
+
+  @Test
+  void a_new_server_holds_only_what_was_captured_since_the_stop() {
+    var kept = new Object[] {new Object(), new Object()};
+    var old = capture("options", kept[0]);
+    capture("server", new Object());
+    stop();
+    var fresh = capture("pool", kept[1]);
+    capture("server", new Object());
+    assertThat(captured.single("options")).isNotNull();
+
+    kept[0] = null;
+    kept[1] = null;
+
+    assertThat(survives(old)).isFalse();
+    assertThat(survives(fresh)).isTrue();
+  }
+
+  @Test
+  void the_same_server_holds_its_objects_again_after_a_restart() {
+    var server = new Object();
+    var kept = new Object[] {new Object()};
+    var pool = capture("pool", kept[0]);
+    capture("server", server);
+    stop();
+    stop();
+    capture("server", server);
+    capture("pool", new Object());
+
+    kept[0] = null;
+
+    assertThat(survives(pool)).isTrue();
+    assertThat(captured.single("pool")).isSameAs(pool.get());
+  }
+
+  @Test
+  void only_a_few_servers_of_a_set_are_held() {
+    var servers =
+        IntStream.range(0, 100).mapToObj(i -> capture("listeners", new Object())).toList();
+
+    assertThat(survives(servers.get(0))).isTrue();
+    assertThat(captured.all("listeners")).hasSizeBetween(2, 10);
+  }
+
+  @Test
+  void the_last_server_that_leaves_a_set_takes_the_other_objects_along() {
+    var options = capture("options", new Object());
+    var first = capture("listeners", new Object());
+    var second = capture("listeners", new Object());
+
+    close(first);
+    assertThat(List.of(survives(first), survives(second), survives(options)))
+        .containsExactly(false, true, true);
+
+    close(second);
+    assertThat(List.of(survives(second), survives(options))).containsOnly(false);
+  }
+
+  @Test
+  void hooks_that_fire_again_list_no_classes_even_beside_a_plug_in() {
+    var listings = new AtomicInteger();
+    retention =
+        new Retention(
+            () -> {
+              listings.incrementAndGet();
+              return new Class<?>[] {ofPlugIn};
+            });
+    capture("server", new Object());
+    assertThat(listings.getAndSet(0)).isPositive();
+
+    for (var round = 0; round < 3; round++) {
+      stop();
+      capture("options", new Object());
+      capture("server", new Object());
+    }
+
+    assertThat(listings).hasValue(0);
+  }
+
+  private void stop() {
+    retention.setRunning(PROFILE.id(), false);
+  }
+
+  private void close(WeakReference<Object> listener) {
+    var until = PROFILE.hooks().stream().filter(it -> it.effect() == Hook.Effect.DROP).findAny();
+    captured.keep(until.orElseThrow(), RestartsTest.class, listener.get());
+    retention.remove(until.orElseThrow(), listener.get());
+  }
+
+  private WeakReference<Object> capture(String slot, Object object) {
+    var hook = PROFILE.hooks().stream().filter(it -> it.slot().equals(slot)).findFirst();
+    captured.keep(hook.orElseThrow(), RestartsTest.class, object);
+    retention.keep(captured, hook.orElseThrow(), RestartsTest.class, object);
+    return new WeakReference<>(object);
+  }
+
+  private static boolean survives(Reference<Object> reference) {
+    System.gc();
+    return reference.get() != null;
+  }
+}
