@@ -104,9 +104,10 @@ class ShortProfileIT {
   @ValueSource(booleans = {false, true})
   void another_vendors_application_and_a_tool_do_not_report_as_the_product(boolean isBehindPlain)
       throws Exception {
-    var inSpring =
-        "\"spring\": { \"on\": \"construction of org.springframework.boot.SpringApplication(..)\" },";
-    brand(profileOfTheGuide().replace("\"capture\": {", "\"capture\": {" + inSpring));
+    var inSharedCode =
+        "\"spring\": { \"on\": \"construction of org.springframework.boot.SpringApplication(..)\" },"
+            + "\"library\": { \"on\": \"entry of org.example.blog.Blog.main(..)\", \"after\": \"catalog\" },";
+    brand(profileOfTheGuide().replace("\"capture\": {", "\"capture\": {" + inSharedCode));
     try (var blog = branded(BLOG, isBehindPlain).start();
         var tool = branded("com.example.shop.Export", isBehindPlain).start()) {
       blog.awaitOnConsole(isBehindPlain ? "usage data about" : "Started Blog");

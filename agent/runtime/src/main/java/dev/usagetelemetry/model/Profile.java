@@ -87,6 +87,18 @@ public record Profile(
     return false;
   }
 
+  /**
+   * Returns the hooks that can be the first to show that a JVM runs this product: those of its
+   * start, or those in a short profile's own code that do not come {@code after} another of them.
+   */
+  public List<Hook> recognizingHooks() {
+    var present = hooks.stream().filter(hook -> hook.meaning() == Hook.Meaning.PRESENT).toList();
+    var slots = present.stream().map(Hook::slot).toList();
+    return present.isEmpty()
+        ? hooks.stream().filter(hook -> hook.meaning() == Hook.Meaning.STARTED).toList()
+        : present.stream().filter(hook -> !slots.contains(hook.requiredSlot())).toList();
+  }
+
   public boolean hasCounters() {
     return hooks.stream().anyMatch(Hook::counts);
   }

@@ -178,7 +178,7 @@ public final class Server {
   /** Returns whether a hook is in place that would show that a short profile's product runs. */
   boolean mayBePresent() {
     for (var hook : placed) {
-      if (hook.meaning() == Hook.Meaning.PRESENT) {
+      if (hook.meaning() == Hook.Meaning.PRESENT && couldBeDue(hook)) {
         return true;
       }
     }

@@ -63,10 +63,7 @@ final class BrandWarnings {
   private static List<String> withoutPackage(Profile profile) {
     var warning =
         "brand: %s has no package, so any server with a class of that name can report as %s.";
-    return profile.hooks().stream()
-        .filter(
-            hook ->
-                hook.meaning() == Hook.Meaning.PRESENT || hook.meaning() == Hook.Meaning.STARTED)
+    return profile.recognizingHooks().stream()
         .map(Hook::className)
         .filter(className -> !className.contains("."))
         .distinct()

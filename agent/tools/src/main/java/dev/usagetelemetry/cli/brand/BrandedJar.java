@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.instrument.HookLine;
 import dev.usagetelemetry.instrument.HookLineWriter;
-import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileHeaderWriter;
 import dev.usagetelemetry.recognize.Profiles;
@@ -189,10 +188,9 @@ final class BrandedJar {
         }
       }
       for (var profile : addedProfiles.values()) {
-        var isShort = profile.isShort();
+        var own = profile.isShort() ? profile.recognizingHooks() : profile.hooks();
         for (var hook : profile.hooks()) {
-          var showsProduct = !isShort || hook.meaning() == Hook.Meaning.PRESENT;
-          index.add(showsProduct ? HookLineWriter.write(hook) : HookLineWriter.writeShared(hook));
+          index.add(hook.isIn(own) ? HookLineWriter.write(hook) : HookLineWriter.writeShared(hook));
         }
       }
       return index;

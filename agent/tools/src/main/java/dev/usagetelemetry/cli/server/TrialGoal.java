@@ -50,10 +50,8 @@ record TrialGoal(Optional<Profile> product, boolean isNamed) {
   }
 
   private static String startOf(Profile profile) {
-    var meaning = profile.isShort() ? Hook.Meaning.PRESENT : Hook.Meaning.STARTED;
     var hooks =
-        profile.hooks().stream()
-            .filter(hook -> hook.meaning() == meaning)
+        profile.recognizingHooks().stream()
             .map(Hook::describe)
             .distinct()
             .collect(Collectors.joining(" or "));
