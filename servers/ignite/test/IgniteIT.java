@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.Silence;
@@ -145,7 +146,10 @@ class IgniteIT extends ServerTrial<Ignite> {
                  peerClassLoading: true, walMode: 'Fsync', changeDataCapture: true}}
               """);
       var ofClient =
-          cluster.node(1).awaitNext("{cluster: {nodeState: 'Client'}, configuration: {enableRestConnector: false}}");
+          cluster
+              .node(1)
+              .awaitNext(
+                  "{cluster: {nodeState: 'Client'}, configuration: {enableRestConnector: false}}");
       assertThat(ofClient.get("configuration").propertyNames())
           .doesNotContain("persistence", "dataRegionCount", "walMode", "changeDataCapture");
       for (var node : cluster.nodes()) {

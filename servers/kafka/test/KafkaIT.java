@@ -69,7 +69,12 @@ public class KafkaIT {
       assertThat(fromController.at("/configuration/controllerRole").asBoolean()).isTrue();
       assertThat(fromController.has("persistentSubscriptions")).isFalse();
       var ofBrokers =
-          new String[] {"autoCreateTopics", "defaultReplicationFactor", "enableClassicGroupProtocol", "tieredStorage"};
+          new String[] {
+            "autoCreateTopics",
+            "defaultReplicationFactor",
+            "enableClassicGroupProtocol",
+            "tieredStorage"
+          };
       assertThat(Messages.keys(fromController.at("/configuration"))).doesNotContain(ofBrokers);
       assertThat(Messages.keys(fromBroker.at("/configuration"))).contains(ofBrokers);
       assertThat(fromBroker.at("/cluster/nodeState").asString()).isEqualTo("ReadOnlyReplica");

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.process.ClientSources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
@@ -12,6 +11,7 @@ import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.KafkaClients;
 import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.util.List;
