@@ -207,7 +207,10 @@ final class SignalHandler implements SignalReceiver {
       }
       var isNew = !server.isRunning();
       server.started();
-      wake();
+      // A hook on a method of the server's loop tells the agent's thread nothing new.
+      if (isNew || hook.effect() == Hook.Effect.KEEP_ALL) {
+        wake();
+      }
       if (isNew) {
         updateRetention(server);
         requestConsentCheck();
