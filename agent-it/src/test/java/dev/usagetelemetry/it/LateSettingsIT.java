@@ -93,6 +93,19 @@ class LateSettingsIT {
     }
   }
 
+  @Test
+  void the_log_and_status_name_a_misspelled_variable_that_changes_nothing() throws Exception {
+    var server = new EmbeddedServer(directory);
+    var line = "USAGE_TELEMETRY_PRIVCY is not a setting. Did you mean USAGE_TELEMETRY_PRIVACY?";
+    try (var receiver = new Receiver();
+        var process =
+            server.start(server.command(receiver).variable("USAGE_TELEMETRY_PRIVCY", "strict"))) {
+      assertThat(receiver.awaitNext(any -> true).at("/environment").has("totalMemory")).isTrue();
+      assertThat(process.console()).containsOnlyOnce(line);
+      assertThat(AgentTool.in(directory).run("status", process.pidOfJvm()).out()).contains(line);
+    }
+  }
+
   private JavaProcess start(Receiver receiver, String late) throws IOException {
     var server = new EmbeddedServer(directory);
     return server.start(server.command(receiver), "usage.telemetry." + late);

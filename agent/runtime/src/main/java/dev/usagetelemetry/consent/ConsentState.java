@@ -74,12 +74,16 @@ public final class ConsentState {
   }
 
   /**
-   * Returns a log line for each setting that was ignored because it came after premain or from
-   * another copy of the agent. The list only grows.
+   * Returns a log line for each setting that was ignored because it is misspelled, or came after
+   * premain or from another copy of the agent. The list only grows.
    */
   public synchronized List<LogText> ignoredSettings() {
     refresh();
-    return late == null ? List.of() : late.ignored();
+    var lines = new ArrayList<>(settings.statements().misspelled(process));
+    if (late != null) {
+      lines.addAll(late.ignored());
+    }
+    return lines;
   }
 
   /**
