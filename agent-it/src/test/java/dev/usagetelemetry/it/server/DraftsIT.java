@@ -102,6 +102,40 @@ class DraftsIT {
     }
   }
 
+  @Test
+  void the_main_class_of_a_spring_boot_product_gives_its_name_and_its_own_settings()
+      throws Exception {
+    var classPath =
+        Artifacts.classPath(
+            "ConfigServer",
+            "org.springframework.cloud:spring-cloud-config-server:4.3.0",
+            "org.slf4j:slf4j-api:2.0.17");
+    var main = "org.springframework.cloud.config.server.ConfigServerApplication";
+    var settings = "profiles=" + draft(main, classPath) + ",";
+    try (var receiver = new Receiver();
+        var server =
+            new JavaCommand(directory)
+                .option(
+                    "-Dserver.address=127.0.0.1",
+                    "-Dserver.port=0",
+                    "-Dspring.main.cloud-platform=none",
+                    "-Dspring.config.name=none",
+                    "-Dspring.profiles.active=native",
+                    "-Dspring.cloud.config.enabled=false",
+                    "-Dspring.cloud.discovery.enabled=false",
+                    "-Dspring.cloud.config.server.git.clone-submodules=true")
+                .main(classPath, main)
+                .agent(settings + QuickSettings.reportingTo(receiver))
+                .start()) {
+      var message = receiver.awaitNext(any -> true);
+
+      assertThat(server.console()).contains("usage data about Spring Cloud Config Server");
+      assertThat(message.at("/version").asString()).isEqualTo("4.3.0");
+      assertThat(message.at("/configuration/cloneSubmodules").toString()).isEqualTo("true");
+      assertThat(message.at("/configuration/cloneOnStart").toString()).isEqualTo("false");
+    }
+  }
+
   /** The messages in the ledger, without their uptimes. */
   private static List<JsonNode> sentBy(JavaProcess server) throws IOException {
     return Files.readAllLines(server.ledger()).stream()

@@ -14,9 +14,6 @@ import java.util.stream.Collectors;
 /** The frameworks and containers whose start a built-in profile recognizes. */
 final class Frameworks {
 
-  /** Quarkus may run this generated class in place of the application's main class. */
-  static final String QUARKUS_MAIN = "io.quarkus.runner.GeneratedMain";
-
   private final ClassFiles classes;
   private final List<String> rootPackages;
 
@@ -37,21 +34,37 @@ final class Frameworks {
     return rootPackages.stream().anyMatch(className::startsWith);
   }
 
-  /**
-   * Returns a class of the application that a framework's own main class launches. The manifest
-   * names it for Spring Boot and Vert.x. Quarkus generates a class beside each bean, and constructs
-   * all of these at the start.
-   */
+  /** Returns a class of the application that a framework's own main class launches. */
   Optional<String> applicationOf(String launcher) {
     var jar = classes.path().jarOf(launcher);
     var inManifest = jar.entry("Start-Class").or(() -> jar.entry("Main-Verticle"));
+    return inManifest.filter(classes::has).or(this::quarkusBean);
+  }
+
+  /**
+   * Returns a hook that fires at each start of a Quarkus application, which may run none of the
+   * vendor's code: Quarkus generates a factory for each bean, and constructs all factories.
+   */
+  Optional<String> quarkusHook() {
+    return quarkusBean().map(bean -> "construction of " + bean + "_Bean(..)");
+  }
+
+  /** Returns a bean of the root package that has the most, preferably in the application's jar. */
+  private Optional<String> quarkusBean() {
     var beansByRoot =
         classes.names().stream()
-            .filter(name -> name.matches("(?!io\\.quarkiverse|org\\.jboss)[^_]+_Bean"))
-            .filter(name -> !SharedCode.includes(name))
-            .sorted()
+            .filter(name -> classes.has(name + "_Bean") && !SharedCode.includes(name))
+            .filter(name -> !name.matches("(io\\.quarkiverse|org\\.jboss)\\..*"))
+            .sorted(Comparator.comparing(this::isInLibrary).thenComparing(name -> name))
             .collect(Collectors.groupingBy(Product::rootPackageOf));
-    var mostBeans = beansByRoot.values().stream().max(Comparator.comparing(List::size));
-    return inManifest.filter(classes::has).or(() -> mostBeans.map(beans -> beans.get(0)));
+    return beansByRoot.values().stream().max(Comparator.comparing(List::size)).map(it -> it.get(0));
+  }
+
+  /**
+   * Quarkus puts the group in front of a library's file name, and gives its own jars no version.
+   */
+  private boolean isInLibrary(String className) {
+    var jar = classes.path().jarOf(className);
+    return jar.baseName().contains(".") || jar.release().isEmpty();
   }
 }

@@ -23,6 +23,9 @@ final class Product {
   private static final Pattern RELOCATED =
       Pattern.compile("\\.(shaded?|shadow|repackaged|relocated|third_?party|vendor|org|com)\\.");
 
+  /** Matches the proxies and factories that frameworks generate, but not their settings classes. */
+  private static final Pattern GENERATED = Pattern.compile("_[A-Z][^.]*$|\\.\\$|\\$\\$(?!CMImpl)");
+
   private final String root;
   private final Jar jar;
   private final ClassFiles classes;
@@ -72,7 +75,11 @@ final class Product {
    * library, even if the same vendor has made it.
    */
   List<String> releasedClasses() {
-    return classes.names().stream().filter(this::has).filter(this::isReleased).sorted().toList();
+    return classes.names().stream()
+        .filter(this::has)
+        .filter(name -> isReleased(name) && !GENERATED.matcher(name).find())
+        .sorted()
+        .toList();
   }
 
   private boolean isReleased(String className) {

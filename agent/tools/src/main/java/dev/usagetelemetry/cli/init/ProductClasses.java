@@ -71,7 +71,9 @@ final class ProductClasses {
           .forEach(used -> userCounts.merge(used, 1, Integer::sum));
     }
     reach(main, 0);
-    own.stream().filter(name -> isAnnotated(name, BEAN)).forEach(bean -> reach(bean, 1));
+    own.stream()
+        .filter(name -> isAnnotated(name, BEAN) || isConfigMapping(name))
+        .forEach(bean -> reach(bean, 1));
     own.forEach(name -> noteDependentTypes(classes.find(name).orElseThrow()));
   }
 
@@ -89,7 +91,8 @@ final class ProductClasses {
 
   private void reach(String name, int steps) {
     if (mentions.containsKey(name) && steps < distanceOf(name)) {
-      var distance = isAnnotated(name, OPTIONAL) ? steps + OPTIONAL_STEPS : steps;
+      var distance =
+          isAnnotated(name, OPTIONAL) || isCreatedOnDemand(name) ? steps + OPTIONAL_STEPS : steps;
       if (distance < distanceOf(name)) {
         distances.put(name, distance);
         mentionedBy(name).forEach(next -> reach(next, distance + 1));
@@ -126,11 +129,24 @@ final class ProductClasses {
   }
 
   private boolean bindsSettings(String name) {
-    return mentionedBy(name).anyMatch(BINDS_SETTINGS.asMatchPredicate());
+    return isConfigMapping(name) || mentionedBy(name).anyMatch(BINDS_SETTINGS.asMatchPredicate());
+  }
+
+  /** Returns whether Quarkus has generated this class from a top-level interface with settings. */
+  private boolean isConfigMapping(String name) {
+    var mapped = name.replaceFirst("(\\$\\$CM|-?\\d+)Impl$", "");
+    return !mapped.equals(name) && classes.has(mapped) && isAnnotated(mapped, ".*\\.ConfigMapping");
+  }
+
+  private boolean isCreatedOnDemand(String bean) {
+    return isAnnotated(bean, ".*\\.ApplicationScoped")
+        && mentionedBy(bean).noneMatch(it -> it.matches(".*\\.(Startup(Event)?|Scheduled)"));
   }
 
   private boolean holdsState(String name) {
-    return distanceOf(name) <= 1 || (distanceOf(name) < FAR && HOLDS_STATE.matcher(name).matches());
+    return distanceOf(name) <= 1
+        || isAnnotated(name, BEAN)
+        || (distanceOf(name) < FAR && HOLDS_STATE.matcher(name).matches());
   }
 
   /** Such a class is not captured, because its latest object would not describe the server. */

@@ -13,7 +13,7 @@ record ProductName(String id, String name) {
   /** Matches the last words of an artifact's name that only say how the product is packaged. */
   private static final String PACKAGING =
       "(_[23](\\.\\d+)?|(^|-)(all|app|application|boot|core|dist|exec|fat|main|shaded"
-          + "|standalone|uber|web|jar-with-dependencies|generated-bytecode))+$";
+          + "|standalone|uber|web|jar-with-dependencies))+$";
 
   private static final String GENERIC =
       "server|service|broker|launcher|node|bootstrap|com|org|net|dev|github|apache|eclipse|[a-z]{0,2}";
@@ -21,7 +21,7 @@ record ProductName(String id, String name) {
   static ProductName of(String className, List<String> ownClasses, ClassFiles classes) {
     var jar = classes.path().jarOf(className);
     var artifact = new BuildVersion(className, classes).artifact().map(Jar.MavenArtifact::name);
-    var simpleName = ProfileNames.simpleName(className).replaceFirst("Kt$|_Bean$", "");
+    var simpleName = ProfileNames.simpleName(className).replaceFirst("Kt$", "");
     var id =
         Stream.of(
                 artifact.stream(),

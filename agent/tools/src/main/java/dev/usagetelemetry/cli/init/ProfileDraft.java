@@ -38,6 +38,7 @@ public final class ProfileDraft {
   private final ClassFiles classes;
   private final List<String> ownClasses;
   private final ProductClasses product;
+  private final Optional<String> quarkusHook;
   private final boolean hasMain;
   private final boolean runsOnFramework;
 
@@ -47,7 +48,8 @@ public final class ProfileDraft {
     this.ownClasses = new Product(named.name(), classes).releasedClasses();
     this.product = new ProductClasses(named.name(), ownClasses, classes);
     this.hasMain = hasMain(named.name(), classes);
-    this.runsOnFramework = product.runOn(frameworks);
+    this.quarkusHook = frameworks.quarkusHook();
+    this.runsOnFramework = quarkusHook.isPresent() || product.runOn(frameworks);
   }
 
   /**
@@ -73,8 +75,8 @@ public final class ProfileDraft {
   }
 
   private String text(boolean isLaunched) {
-    var isProgram = hasMain || isLaunched;
-    var server = serverStart().filter(it -> !isProgram || it.isClearlyItsOwn());
+    var isProgram = hasMain || isLaunched || named.isAnnotated(".*\\.SpringBootApplication");
+    var server = serverStart().filter(it -> !isProgram || (hasMain && it.isClearlyItsOwn()));
     var start = server.filter(it -> !isProgram || (!runsOnFramework && it.returnsToMain()));
     var hasObject = server.isPresent() || !isProgram;
     var object = server.map(ServerStart::server).orElse(named);
@@ -121,15 +123,18 @@ public final class ProfileDraft {
   private String withoutStartMethod(boolean hasObject, ClassShape object) {
     var means = runsOnFramework || product.openPort() ? "" : CaptureDraft.STARTED;
     // In Scala and Kotlin, the static main method may only forward to an object.
-    var main =
+    var places =
         Stream.of(
                 "entry of %s.main(..)",
                 "entry of %s$.main(..)",
                 "entry of %s$Companion.main(..)",
                 "construction of %s$(..)",
                 "construction of %s(..)")
+            .map(place -> place.formatted(named.name()));
+    var main =
+        Stream.concat(quarkusHook.stream(), places)
             .filter(any -> hasMain || !hasObject)
-            .map(place -> CaptureDraft.of("main", place.formatted(named.name()), means))
+            .map(place -> CaptureDraft.of("main", place, means))
             .filter(this::isAccepted)
             .limit(1);
     var server =
@@ -151,7 +156,7 @@ public final class ProfileDraft {
     return hasMain
         && !className.startsWith(Product.packageOf(named.name()))
         && !named.fields().containsValue("L" + className.replace('.', '/') + ";")
-        && !classes.has(Frameworks.QUARKUS_MAIN);
+        && quarkusHook.isEmpty();
   }
 
   private boolean isAccepted(String captures) {

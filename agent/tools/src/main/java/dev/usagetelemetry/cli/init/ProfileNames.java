@@ -44,7 +44,7 @@ final class ProfileNames {
   }
 
   static String simpleName(String className) {
-    return className.replaceFirst("\\$$", "").replaceFirst(".*[.$]", "");
+    return className.replaceFirst("\\$(\\$.*)?$", "").replaceFirst(".*[.$]", "");
   }
 
   static String capitalized(String word) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the objects that a captured object leads to, such as a server's configuration. */
 final class ValueSources {
@@ -38,7 +39,7 @@ final class ValueSources {
   }
 
   static boolean isNamedLikeSettings(String className) {
-    return className.matches(".*(" + SETTINGS + ")(\\d*Impl|\\$\\$CMImpl|\\$)?");
+    return className.matches(".*(" + SETTINGS + ")(\\d*Impl|\\$)?");
   }
 
   /** Returns a captured object, followed by its settings and, for a server, by its parts. */
@@ -61,7 +62,10 @@ final class ValueSources {
   private Optional<ValueSource> follow(ValueSource outer, Member member) {
     var type = member.type().name();
     var isSettings = type.matches(".*(" + SETTINGS + ")[^.]*");
-    if (!(isSettings || outer.kind() == Kind.SERVER) || !isOwn.test(type) || !seen.add(type)) {
+    if (!(isSettings || outer.kind() == Kind.SERVER)
+        || !isOwn.test(type)
+        || mayBeProxy(type)
+        || !seen.add(type)) {
       return Optional.empty();
     }
     var kind = isSettings ? Kind.SETTINGS : Kind.PART;
@@ -79,8 +83,7 @@ final class ValueSources {
    */
   private List<Member> membersOf(ClassShape shape) {
     var members = new ArrayList<Member>();
-    // A getter of a scoped bean's proxy would create the bean.
-    var mayBeProxy = shape.isAnnotated(".*(Scoped?|Refreshable|Lazy)");
+    var mayBeProxy = mayBeProxy(shape.name());
     for (var declaring : classes.withSupers(shape.name())) {
       if (declaring.equals(shape) || isOwn.test(declaring.name())) {
         for (var method : declaring.methods()) {
@@ -102,6 +105,13 @@ final class ValueSources {
         it -> !it.name().matches("_?[a-z]\\w*") || ProfileNames.isGenerated(it.name()));
     members.sort(Comparator.comparing(member -> !member.isGetter()));
     return members;
+  }
+
+  /** A container may hand out a proxy for such a bean, whose getters would create the bean. */
+  private boolean mayBeProxy(String type) {
+    return Stream.concat(Stream.of(type), classes.subtypesOf(type).stream())
+        .flatMap(name -> classes.find(name).stream())
+        .anyMatch(shape -> shape.isAnnotated(".*(Scoped?|Refreshable|Lazy)"));
   }
 
   /** The field of a lazy value in Scala is 0 or false until its first use. */

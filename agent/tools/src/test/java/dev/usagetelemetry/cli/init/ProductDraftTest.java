@@ -96,18 +96,15 @@ class ProductDraftTest {
     var beans =
         """
         package com.acme;
-        class Orders_Bean extends io.quarkus.runner.GeneratedMain.Base {}
+        class Orders_Bean { boolean suppressed; }
         @interface ApplicationScoped {}
         @ApplicationScoped class Orders { int maxOpen; int getMaxOpen() { return maxOpen; } }
         """;
-    var launcher =
-        "package io.quarkus.runner; public class GeneratedMain { public static class Base {} "
-            + MAIN
-            + " {} }";
+    var launcher = "package io.quarkus.runner; public class GeneratedMain { " + MAIN + " {} }";
 
     assertThat(draft("io.quarkus.runner.GeneratedMain", launcher, beans))
         .contains("construction of com.acme.Orders_Bean(..)", "\"orders.maxOpen\"")
-        .doesNotContain("quarkus", "getMaxOpen", STARTED);
+        .doesNotContain("quarkus", "suppressed", "getMaxOpen", STARTED);
   }
 
   @Test
