@@ -45,8 +45,9 @@ final class ValuesDraft {
   /** Adds the values of the object that is captured as {@code server}: a handful, or nearly all. */
   void addServer(ClassShape server, boolean takesHandful) {
     var found = new ArrayList<DraftedField>();
+    var kind = ValueSources.isNamedLikeSettings(server.name()) ? Kind.SETTINGS : Kind.SERVER;
     var byKind =
-        sources.from(Kind.SERVER, "server", server).stream()
+        sources.from(kind, "server", server).stream()
             .collect(Collectors.partitioningBy(source -> source.kind() == Kind.PART));
     accepted(byKind.getOrDefault(false, List.of()), captures()).forEach(found::add);
     if (found.size() < ENOUGH_VALUES) {

@@ -50,6 +50,13 @@ class ProductDraftTest {
   }
 
   @Test
+  void a_named_settings_class_gives_its_numbers() throws Exception {
+    assertThat(draft("com.acme.ShopConfig", "package com.acme; record ShopConfig(int tills) {}"))
+        .contains("construction of com.acme.ShopConfig(..)", "server.tills()")
+        .doesNotContain(STARTED);
+  }
+
+  @Test
   void drafts_a_handful_of_many_settings() throws Exception {
     var settings = "package com.acme.app; class Settings { int a, b, c, d, e, f, g, h, i, j, k; }";
 
