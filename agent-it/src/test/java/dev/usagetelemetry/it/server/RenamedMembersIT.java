@@ -75,7 +75,7 @@ class RenamedMembersIT {
             !profile.matches(
                 "(?s).*(\\.\\Q%1$s\\E\\b|['\"](?=[A-Z_]{3})\\Q%1$s\\E['\"]).*".formatted(name)));
 
-    assertThat(members).contains("onStop", "subscriptionsByStream", "isStandard", "CATCHING_UP");
+    assertThat(members).contains("onStop", "register", "isStandard", "CATCHING_UP");
     for (var member : members) {
       assertThat(errors(profile, renamed(member, store, folder.resolve(member))))
           .as(member)

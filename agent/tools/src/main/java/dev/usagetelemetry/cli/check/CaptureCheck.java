@@ -48,7 +48,7 @@ final class CaptureCheck {
     profile.hooks().stream()
         .filter(hook -> !isUntil(hook))
         .forEach(hook -> check.excuseIfReplaced(hook, profile.hooks()));
-    bySlot.forEach((slot, hooks) -> check.slot(slot, hooks, otherStarts(slot, profile)));
+    bySlot.forEach((slot, hooks) -> check.slot(slot, hooks, profile));
     return check.findings;
   }
 
@@ -64,12 +64,12 @@ final class CaptureCheck {
         .toList();
   }
 
-  private void slot(String slot, List<Hook> hooks, List<Hook> otherStarts) {
+  private void slot(String slot, List<Hook> hooks, Profile profile) {
     var where = "capture." + slot;
     var without = lackingAll(hooks);
     var starts =
         hooks.stream().anyMatch(hook -> revealsServer(hook))
-            && lackingAll(otherStarts).stream().anyMatch(without::contains);
+            && lackingAll(otherStarts(slot, profile)).stream().anyMatch(without::contains);
     var misled = misled(where, hooks);
     var refused =
         misled.stream().filter(each -> each.severity() == Finding.Severity.ERROR).toList();
@@ -81,7 +81,10 @@ final class CaptureCheck {
     findings.addAll(misled);
     if (hooks.stream().allMatch(this::isNowhere)) {
       var why = hooks.stream().map(this::nowhere).collect(Collectors.joining("; "));
-      causes.addCapture(slot, starts ? why + "; so no server is recognized" : why, starts);
+      causes.addCapture(
+          slot,
+          starts ? why + "; so no server is recognized" : why,
+          starts || isOnlyEmptied(slot, profile));
       return;
     }
     hooks.forEach(hook -> alternative(hook, hooks));
@@ -92,6 +95,15 @@ final class CaptureCheck {
               ? Finding.error(where, what + ": the server would never be recognized")
               : Finding.note(where, what));
     }
+  }
+
+  /**
+   * Returns whether the server has the {@code until} of a set whose {@code on} it lacks. The
+   * feature is then not missing but renamed, and a fallback such as 0 would be a wrong value.
+   */
+  private boolean isOnlyEmptied(String slot, Profile profile) {
+    return profile.hooks().stream()
+        .anyMatch(hook -> hook.slot().equals(slot) && isUntil(hook) && !isNowhere(hook));
   }
 
   private List<Finding> misled(String where, List<Hook> hooks) {
