@@ -96,7 +96,7 @@
       <include name="com/fasterxml/**"/>
     </library>
 
-    <!-- What report.Oshi can reach. ExecutingCommand is left out, so that no program can start. -->
+    <!-- What machine.Oshi can reach. ExecutingCommand is left out, so that no program can start. -->
     <library jar="${com.github.oshi:oshi-common:jar}">
       <include name="oshi/hardware/*Memory.class"/>
       <include name="oshi/hardware/common/Abstract*Memory.class"/>

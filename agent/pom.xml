@@ -166,7 +166,13 @@
               <reportsDirectory>${project.build.directory}/lowered-reports</reportsDirectory>
               <includes>
                 <include>**/ClassVersionTest.java</include>
+                <include>**/reflect/*Test.java</include>
+                <include>**/classpath/*Test.java</include>
                 <include>**/capture/*Test.java</include>
+                <include>**/count/*Test.java</include>
+                <include>**/framework/*Test.java</include>
+                <include>**/expression/*Test.java</include>
+                <include>**/machine/*Test.java</include>
                 <include>**/report/*Test.java</include>
                 <include>**/settings/*Test.java</include>
                 <include>**/consent/*Test.java</include>

@@ -177,7 +177,7 @@ class FootprintIT {
 
     assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 215 : 195);
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
-        .contains("dev.usagetelemetry.capture.Configurations")
+        .contains("dev.usagetelemetry.framework.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }

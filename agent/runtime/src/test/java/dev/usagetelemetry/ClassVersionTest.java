@@ -2,8 +2,8 @@ package dev.usagetelemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.report.Reporter;
 import java.io.IOException;
 import java.nio.ByteBuffer;

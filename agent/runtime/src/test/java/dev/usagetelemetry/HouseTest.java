@@ -44,7 +44,13 @@ class HouseTest {
           "bytecode",
           "instrument",
           "profile",
+          "reflect",
+          "classpath",
           "capture",
+          "count",
+          "framework",
+          "expression",
+          "machine",
           "report",
           "settings",
           "consent",
@@ -190,7 +196,7 @@ class HouseTest {
   @Test
   void only_one_class_asks_oshi_and_none_logs_through_its_slf4j() {
     noClasses()
-        .that(not(nameMatching(".*\\.report\\.Oshi")))
+        .that(not(nameMatching(".*\\.machine\\.Oshi")))
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("oshi..", "org.slf4j..").and(not(name("oshi.util.PlatformEnum"))))
@@ -223,11 +229,18 @@ class HouseTest {
   @Test
   void only_the_gate_and_the_reporter_read_a_server() {
     noClasses()
-        .that(resideInAPackage(ROOT + "report.."))
+        .that(resideInAnyPackage(ROOT + "machine..", ROOT + "report.."))
         .and(not(nameMatching(".*\\.report\\.(Gate|Reporter)(\\$.*)?")))
         .should()
         .dependOnClassesThat(
-            resideInAPackage(ROOT + "capture..").and(not(nameMatching(".*\\.ReadingFailed"))))
+            resideInAnyPackage(
+                    ROOT + "reflect..",
+                    ROOT + "classpath..",
+                    ROOT + "capture..",
+                    ROOT + "count..",
+                    ROOT + "framework..",
+                    ROOT + "expression..")
+                .and(not(nameMatching(".*\\.ReadingFailed"))))
         .check(CLASSES);
   }
 

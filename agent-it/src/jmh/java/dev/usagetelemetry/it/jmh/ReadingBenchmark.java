@@ -1,7 +1,7 @@
 package dev.usagetelemetry.it.jmh;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.profile.ProfileReader;
 import java.lang.management.ManagementFactory;

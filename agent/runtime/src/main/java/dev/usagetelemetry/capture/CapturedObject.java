@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * seen and found to be garbage collected. Boxed primitives and short strings are held strongly,
  * since nobody else may refer to them.
  */
-final class CapturedObject {
+public final class CapturedObject {
 
   /**
    * A string of more characters than this is held only weakly, since it may take much of the
@@ -70,15 +70,15 @@ final class CapturedObject {
    * Returns when the object was captured. All times of this class are in milliseconds since the
    * epoch.
    */
-  long capturedAt() {
+  public long capturedAt() {
     return captured;
   }
 
-  long lastSeenAt() {
+  public long lastSeenAt() {
     return seen == 0 ? captured : seen;
   }
 
-  long foundGoneAt() {
+  public long foundGoneAt() {
     return foundGone;
   }
 }

@@ -1,8 +1,10 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.classpath.LoadedFacts;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
+import dev.usagetelemetry.reflect.ManyValues;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +76,7 @@ public final class CapturedObjects {
    * Creates a view of the same captured objects that looks up classes and resources through the
    * class loader of {@code woven}, one application's copy of a hooked class.
    */
-  CapturedObjects(CapturedObjects all, Class<?> woven) {
+  public CapturedObjects(CapturedObjects all, Class<?> woven) {
     firstFiredAt = all.firstFiredAt;
     loadedFacts = all.loadedFacts();
     singles = all.singles;
@@ -258,7 +260,7 @@ public final class CapturedObjects {
    * Returns the object captured under this name, or a {@link ManyValues} for a set of objects; null
    * if nothing was captured or it is lost, as by garbage collection.
    */
-  @Nullable Object get(String slot) {
+  public @Nullable Object get(String slot) {
     var set = sets.get(slot);
     if (set == null) {
       return single(slot);
@@ -272,7 +274,7 @@ public final class CapturedObjects {
    * there were too many objects. An emptied set is lost only if it held started servers and no stop
    * was seen: a program may drop its server's object and still serve.
    */
-  boolean isGone(String slot) {
+  public boolean isGone(String slot) {
     return isFull(slot) || findGoneObject(slot) != null;
   }
 
@@ -289,7 +291,7 @@ public final class CapturedObjects {
    * Returns the entry, with its timestamps, of the object captured under this name if it has been
    * garbage collected; otherwise null.
    */
-  @Nullable CapturedObject findGoneObject(String slot) {
+  public @Nullable CapturedObject findGoneObject(String slot) {
     var set = sets.get(slot);
     if (set != null && !set.liveElements().isEmpty()) {
       return null;
@@ -317,7 +319,7 @@ public final class CapturedObjects {
     firstStartedAt = System.currentTimeMillis();
   }
 
-  synchronized LoadedFacts loadedFacts() {
+  public synchronized LoadedFacts loadedFacts() {
     if (loadedFacts == null) {
       loadedFacts = new LoadedFacts(this::inUseSince);
     }
@@ -341,7 +343,7 @@ public final class CapturedObjects {
     return Math.max(since, firstStartedAt);
   }
 
-  @Nullable Class<?> hostClass() {
+  public @Nullable Class<?> hostClass() {
     var reference = started == null ? latest : started;
     return reference == null ? null : reference.get();
   }

@@ -1,6 +1,9 @@
 package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.instrument.Privileged;
+import dev.usagetelemetry.reflect.Members;
+import dev.usagetelemetry.reflect.ReadingFailed;
+import dev.usagetelemetry.reflect.Unwrapping;
 import java.security.PrivilegedAction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * A set that holds objects weakly and compares them by identity. It never calls {@code equals} or
  * {@code hashCode} of a server's objects, since these may do anything.
  */
-final class WeakIdentitySet {
+public final class WeakIdentitySet {
 
   /**
    * The most objects that the set holds, since each costs the host application a weak reference.
    */
-  static final int MAX_SIZE = 100_000;
+  public static final int MAX_SIZE = 100_000;
 
   private final Map<Key, Key> keys = new HashMap<>();
   private final ReferenceQueue<Object> cleared = new ReferenceQueue<>();
@@ -30,7 +30,7 @@ final class WeakIdentitySet {
     return full;
   }
 
-  synchronized void add(Object object) {
+  public synchronized void add(Object object) {
     if (full) {
       return;
     }
@@ -44,7 +44,7 @@ final class WeakIdentitySet {
     keys.put(key, key);
   }
 
-  synchronized void remove(Object object) {
+  public synchronized void remove(Object object) {
     expunge();
     keys.remove(new Key(object, null));
   }
@@ -54,7 +54,7 @@ final class WeakIdentitySet {
     return keys.isEmpty();
   }
 
-  synchronized boolean contains(Object object) {
+  public synchronized boolean contains(Object object) {
     return keys.containsKey(new Key(object, null));
   }
 

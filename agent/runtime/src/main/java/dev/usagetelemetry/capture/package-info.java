@@ -1,4 +1,4 @@
-/** Captures a server's objects and reads the values for reports from them. */
+/** Stores the objects that hooks capture, and keeps them alive while their server runs. */
 @NullMarked
 package dev.usagetelemetry.capture;
 

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.consent.Products.Activity;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.Statement;

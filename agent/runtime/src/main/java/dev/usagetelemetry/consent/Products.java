@@ -1,7 +1,7 @@
 package dev.usagetelemetry.consent;
 
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.settings.Statement;
 import java.util.List;
 import java.util.Map;

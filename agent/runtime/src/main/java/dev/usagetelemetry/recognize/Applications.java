@@ -1,7 +1,7 @@
 package dev.usagetelemetry.recognize;
 
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.ArrayList;
 import java.util.List;
 

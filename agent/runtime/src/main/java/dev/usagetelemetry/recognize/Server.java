@@ -1,7 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.Counters;
+import dev.usagetelemetry.count.Counters;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
 import java.lang.ref.WeakReference;

@@ -1,5 +1,9 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.machine.Distribution;
+import dev.usagetelemetry.machine.Hosting;
+import dev.usagetelemetry.machine.JavaVendor;
+import dev.usagetelemetry.machine.Processors;
 import dev.usagetelemetry.model.Fact;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Plain;

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.report;
 
-import dev.usagetelemetry.capture.Counted;
-import dev.usagetelemetry.capture.Reading;
-import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.count.Counted;
+import dev.usagetelemetry.expression.Reading;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,14 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.machine.ContainerClues;
+import dev.usagetelemetry.machine.ControlGroups;
+import dev.usagetelemetry.machine.Distribution;
+import dev.usagetelemetry.machine.Hosting;
+import dev.usagetelemetry.machine.JavaVendor;
+import dev.usagetelemetry.machine.Limits;
+import dev.usagetelemetry.machine.Oshi;
+import dev.usagetelemetry.machine.Processors;
+import dev.usagetelemetry.machine.Volumes;
 import dev.usagetelemetry.model.Fact;
 import dev.usagetelemetry.model.Profile;
 import java.io.File;

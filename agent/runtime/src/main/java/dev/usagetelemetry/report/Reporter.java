@@ -2,9 +2,9 @@ package dev.usagetelemetry.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.capture.Absence;
-import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.expression.Absence;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.IdLifetime;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.report;
 
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

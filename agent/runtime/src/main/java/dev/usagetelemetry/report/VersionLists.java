@@ -1,7 +1,7 @@
 package dev.usagetelemetry.report;
 
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.start;
 
-import dev.usagetelemetry.capture.CountingHook;
+import dev.usagetelemetry.count.CountingHook;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.recognize.Server;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.logging.LogCall;
 import dev.usagetelemetry.logging.LogRoute;
 import dev.usagetelemetry.logging.ServerClasses;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.consent.Consent;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;

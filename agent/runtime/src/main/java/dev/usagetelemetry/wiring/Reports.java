@@ -1,9 +1,9 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.model.PseudonymKeys;
 import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.Report;

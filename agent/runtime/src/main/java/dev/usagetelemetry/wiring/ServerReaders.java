@@ -1,9 +1,9 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.Counts;
-import dev.usagetelemetry.capture.Deployment;
-import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.count.Counts;
+import dev.usagetelemetry.expression.Readings;
+import dev.usagetelemetry.framework.Deployment;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.JvmClasses;

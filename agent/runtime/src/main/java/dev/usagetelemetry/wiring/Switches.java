@@ -1,12 +1,12 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.capture.Configurations;
-import dev.usagetelemetry.capture.ReadingFailed;
-import dev.usagetelemetry.capture.UnreadApplications;
+import dev.usagetelemetry.framework.Configurations;
+import dev.usagetelemetry.framework.UnreadApplications;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Applications;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
 import java.time.Duration;

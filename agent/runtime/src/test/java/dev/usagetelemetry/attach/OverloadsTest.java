@@ -2,7 +2,7 @@ package dev.usagetelemetry.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

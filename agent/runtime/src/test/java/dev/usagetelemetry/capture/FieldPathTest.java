@@ -2,6 +2,7 @@ package dev.usagetelemetry.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.reflect.FieldPath;
 import java.util.EventObject;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

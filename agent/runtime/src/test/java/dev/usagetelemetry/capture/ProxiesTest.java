@@ -4,7 +4,13 @@ import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.count.Counters;
+import dev.usagetelemetry.count.CountingHook;
+import dev.usagetelemetry.count.Counts;
+import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.IntSupplier;

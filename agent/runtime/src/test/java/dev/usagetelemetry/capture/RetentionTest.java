@@ -3,6 +3,7 @@ package dev.usagetelemetry.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import java.lang.ref.WeakReference;

@@ -2,6 +2,7 @@ package dev.usagetelemetry.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import java.util.EventObject;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.usagetelemetry.instrument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.profile.BuiltInProfiles;
 import java.io.ByteArrayInputStream;

@@ -2,7 +2,7 @@ package dev.usagetelemetry.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Point;
 import java.util.ArrayList;

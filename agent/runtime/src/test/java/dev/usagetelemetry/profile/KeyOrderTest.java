@@ -2,7 +2,7 @@ package dev.usagetelemetry.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Condition.Kind;

@@ -2,7 +2,7 @@ package dev.usagetelemetry.recognize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.schedule.SimulatedTicker;
 import dev.usagetelemetry.settings.BadSetting;

@@ -3,7 +3,7 @@ package dev.usagetelemetry.recognize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.usagetelemetry.capture.OneServer;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.usagetelemetry.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;

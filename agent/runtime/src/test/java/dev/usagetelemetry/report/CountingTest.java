@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.Counters;
-import dev.usagetelemetry.capture.CountingHook;
-import dev.usagetelemetry.capture.Counts;
-import dev.usagetelemetry.capture.OneServer;
-import dev.usagetelemetry.capture.Readings;
+import dev.usagetelemetry.count.Counters;
+import dev.usagetelemetry.count.CountingHook;
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;

@@ -3,9 +3,9 @@ package dev.usagetelemetry.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.capture.OneServer;
-import dev.usagetelemetry.capture.ReadingFailed;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

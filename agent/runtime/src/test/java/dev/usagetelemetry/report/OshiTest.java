@@ -3,6 +3,7 @@ package dev.usagetelemetry.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.machine.Oshi;
 import dev.usagetelemetry.model.Fact;
 import java.io.IOException;
 import java.nio.file.Files;

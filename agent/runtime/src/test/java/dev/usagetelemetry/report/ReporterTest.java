@@ -3,8 +3,8 @@ package dev.usagetelemetry.report;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.profile.ProfileReader;

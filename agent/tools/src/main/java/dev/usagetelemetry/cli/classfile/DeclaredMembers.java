@@ -1,9 +1,9 @@
 package dev.usagetelemetry.cli.classfile;
 
-import dev.usagetelemetry.capture.WrapperTypes;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.MethodNames;
+import dev.usagetelemetry.reflect.WrapperTypes;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

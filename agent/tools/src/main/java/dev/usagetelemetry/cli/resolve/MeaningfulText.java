@@ -45,7 +45,7 @@ public final class MeaningfulText {
 
   /**
    * Returns whether an argument of this type may pass the server's text into a call, whose result
-   * could reveal it. It mirrors the run-time check in {@code capture.TextValue}.
+   * could reveal it. It mirrors the run-time check in {@code expression.TextValue}.
    *
    * @param toUtility whether the call is static, in which case the server's own objects count too
    */

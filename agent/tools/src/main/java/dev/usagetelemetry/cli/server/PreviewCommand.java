@@ -3,11 +3,11 @@ package dev.usagetelemetry.cli.server;
 import static java.util.stream.Collectors.partitioningBy;
 
 import dev.usagetelemetry.attach.AgentState;
-import dev.usagetelemetry.capture.Absence;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.cli.message.MessageSink;
+import dev.usagetelemetry.expression.Absence;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

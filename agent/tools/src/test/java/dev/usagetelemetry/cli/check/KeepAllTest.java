@@ -3,11 +3,11 @@ package dev.usagetelemetry.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.OneServer;
-import dev.usagetelemetry.capture.Readings;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
+import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
 import java.nio.file.Path;

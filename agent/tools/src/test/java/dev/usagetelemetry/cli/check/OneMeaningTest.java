@@ -2,14 +2,14 @@ package dev.usagetelemetry.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
-import dev.usagetelemetry.capture.ReadingFailed;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
+import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.usagetelemetry.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.capture.OneServer;
 import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.expression.OneServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

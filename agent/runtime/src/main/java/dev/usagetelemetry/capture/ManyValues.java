@@ -1,9 +1,0 @@
-package dev.usagetelemetry.capture;
-
-import java.util.List;
-
-/**
- * Several values, such as the result of {@code [*]}. Further steps of the expression apply to each
- * value, and absent results drop out.
- */
-record ManyValues(List<Object> items) {}

@@ -1,0 +1,137 @@
+package dev.usagetelemetry.classpath;
+
+import dev.usagetelemetry.model.JvmClasses;
+import java.io.File;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads manifests and properties files as they were when the server loaded them, or gives null.
+ * After an upgrade without a restart, the files describe code that does not run.
+ *
+ * <p>Nothing is read during the server's start. Instead, a value from a jar is remembered when it
+ * is first read, and a file that has changed before that is not believed.
+ */
+public final class LoadedFacts {
+
+  private static final String VERSION = "Implementation-Version";
+
+  /** The values that were read so far, stored in their class so that they go with its loader. */
+  private final ClassValue<Map<String, String>> remembered =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, String> computeValue(Class<?> type) {
+          return new ConcurrentHashMap<>(2);
+        }
+      };
+
+  private final ToLongFunction<Class<?>> inUseSince;
+
+  /**
+   * Creates the reader for one server.
+   *
+   * @param inUseSince the time by which the files of a class's loader were in place, in
+   *     milliseconds since the epoch; {@link Long#MAX_VALUE} if it is unknown
+   */
+  public LoadedFacts(ToLongFunction<Class<?>> inUseSince) {
+    this.inUseSince = inUseSince;
+  }
+
+  /** Returns a main attribute in the manifest of the jar or application that a class came from. */
+  public @Nullable String manifest(Class<?> of, String key, JvmClasses jvm) {
+    var known = remembered.get(of).get(key);
+    if (known != null) {
+      return known;
+    }
+    var file = ClassPathFacts.fileOfManifest(of);
+    var onDisk = ClassPathFacts.manifest(of, key);
+    var isReplaced =
+        file != null
+            && (!file.exists() || hasChanged(file, of, onDisk) || hasOtherVersionOnDisk(of, jvm));
+    if (isReplaced) {
+      return isPackageFromOwnJar(of, jvm) ? ofPackage(of, key) : null;
+    }
+    return remember(of, key, onDisk);
+  }
+
+  /** Returns the value of a key in a properties file that the loader of {@code near} finds. */
+  public @Nullable String resource(Class<?> near, String path, String key, JvmClasses jvm) {
+    var name = path + "\n" + key;
+    var known = remembered.get(near).get(name);
+    if (known != null) {
+      return known;
+    }
+    var url = ClassPathFacts.findResource(near, path);
+    var value = ClassPathFacts.resource(near, path, key);
+    var file = url == null ? null : ChangedFiles.behind(url);
+    if (file != null
+        && (hasChanged(file, near, value)
+            || (file.equals(ClassPathFacts.fileOfManifest(near))
+                && hasOtherVersionOnDisk(near, jvm)))) {
+      return null;
+    }
+    // A file outside a jar may be a configuration that the server reads again.
+    return url == null || url.getProtocol().equals("file") ? value : remember(near, name, value);
+  }
+
+  /**
+   * Returns whether a file has changed since a class's loader began to use it. A new owner or mode
+   * looks like a change too, so a version that is also in the jar's name is still believed.
+   */
+  private boolean hasChanged(File file, Class<?> loaded, @Nullable String valueInFile) {
+    return !file.getName().endsWith("-" + valueInFile + ".jar")
+        && ChangedFiles.hasChangedSince(file, inUseSince.applyAsLong(loaded));
+  }
+
+  private @Nullable String remember(Class<?> type, String name, @Nullable String value) {
+    if (value != null) {
+      remembered.get(type).put(name, value);
+    }
+    return value;
+  }
+
+  /**
+   * Returns whether the jar of a class now states another version than the JVM has noted for the
+   * class's package. This also notices an old folder that was moved into place.
+   */
+  private static boolean hasOtherVersionOnDisk(Class<?> type, JvmClasses jvm) {
+    var loaded = ofPackage(type, VERSION);
+    var onDisk = loaded == null ? null : ClassPathFacts.manifestOfPackage(type, VERSION);
+    return onDisk != null && !onDisk.equals(loaded) && isPackageFromOwnJar(type, jvm);
+  }
+
+  /**
+   * Returns false if the attributes of a class's package may be from another jar. The JVM takes
+   * them from the first jar that has the package, and on Java 8 even from a parent loader's.
+   */
+  private static boolean isPackageFromOwnJar(Class<?> type, JvmClasses jvm) {
+    var location = ClassPathFacts.location(type);
+    var prefix = type.getPackageName();
+    return Arrays.stream(jvm.loaded())
+        .filter(other -> other.getName().startsWith(prefix))
+        .filter(other -> other.getPackage() == type.getPackage())
+        .map(ClassPathFacts::location)
+        .allMatch(other -> other.isEmpty() || other.equals(location));
+  }
+
+  /** Returns one of the six attributes that the JVM keeps when it defines a package. */
+  private static @Nullable String ofPackage(Class<?> type, String key) {
+    var defined = type.getPackage();
+    if (defined == null) {
+      return null;
+    }
+    return switch (key.toLowerCase(Locale.ROOT)) {
+      case "implementation-title" -> defined.getImplementationTitle();
+      case "implementation-vendor" -> defined.getImplementationVendor();
+      case "implementation-version" -> defined.getImplementationVersion();
+      case "specification-title" -> defined.getSpecificationTitle();
+      case "specification-vendor" -> defined.getSpecificationVendor();
+      case "specification-version" -> defined.getSpecificationVersion();
+      default -> null;
+    };
+  }
+}

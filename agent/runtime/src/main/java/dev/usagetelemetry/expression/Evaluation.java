@@ -1,0 +1,413 @@
+package dev.usagetelemetry.expression;
+
+import static dev.usagetelemetry.reflect.Comparing.text;
+
+import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.framework.SpringBeans;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Expr.Quantifier;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.profile.DerivedFromText;
+import dev.usagetelemetry.reflect.Comparing;
+import dev.usagetelemetry.reflect.ManyValues;
+import dev.usagetelemetry.reflect.Members;
+import dev.usagetelemetry.reflect.Numbers;
+import dev.usagetelemetry.reflect.ReadingFailed;
+import dev.usagetelemetry.reflect.Types;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates the expressions of a profile in the server's JVM. Null means absent or, for a
+ * condition, unknown.
+ *
+ * <p>Conditions use Kleene's three-valued logic, so that a profile never guesses: a comparison with
+ * an absent value is unknown rather than false.
+ */
+final class Evaluation implements Expr.Visitor<Object, Object> {
+
+  private final Readings readings;
+  private final CapturedObjects captured;
+  private final Members members;
+  private final Elements elements;
+  private final ElementSteps several;
+  private final LoadedClasses loadedClasses;
+  private final DerivedFromText derived;
+
+  Evaluation(
+      Readings readings,
+      CapturedObjects captured,
+      Members members,
+      Elements elements,
+      ElementSteps several,
+      LoadedClasses loadedClasses,
+      DerivedFromText derived) {
+    this.readings = readings;
+    this.captured = captured;
+    this.members = members;
+    this.elements = elements;
+    this.several = several;
+    this.loadedClasses = loadedClasses;
+    this.derived = derived;
+  }
+
+  private @Nullable Object value(Expr expr, @Nullable Object it) {
+    return readings.evaluate(expr, it);
+  }
+
+  /** Evaluates a condition. Returns null if its result is unknown because a value is absent. */
+  @Nullable Boolean test(Expr condition, @Nullable Object it) {
+    var value = value(condition, it);
+    if (value == null || value instanceof Boolean) {
+      return (Boolean) value;
+    }
+    throw ReadingFailed.wrongType(value, "true or false").at(condition);
+  }
+
+  @Override
+  public Object literal(Expr.Literal expr, @Nullable Object it) {
+    return expr.value();
+  }
+
+  @Override
+  public @Nullable Object name(Expr.Name expr, @Nullable Object it) {
+    return readings.named(expr.name(), it);
+  }
+
+  @Override
+  public @Nullable Object element(Expr.It expr, @Nullable Object it) {
+    return it;
+  }
+
+  /**
+   * Returns null, since the expression {@code static(a.b.C)} has a value only when a field or a
+   * method of the class follows it.
+   */
+  @Override
+  public @Nullable Object staticMembers(Expr.Static expr, @Nullable Object it) {
+    return null;
+  }
+
+  @Override
+  public @Nullable Object classOf(Expr.ClassOf expr, @Nullable Object it) {
+    return loadedClasses.find(expr.className(), captured.loader());
+  }
+
+  @Override
+  public @Nullable Object resource(Expr.Resource expr, @Nullable Object it) {
+    var host = captured.hostClass();
+    return host == null || !Expr.Resource.isWithinClassPath(expr.path())
+        ? null
+        : readings.resource(host, expr.path(), expr.key());
+  }
+
+  @Override
+  public Object refused(Expr.Refused expr, @Nullable Object it) {
+    throw new ReadingFailed(expr.why());
+  }
+
+  @Override
+  public @Nullable Object manifest(Expr.Manifest expr, @Nullable Object it) {
+    var of = classNear(expr.of(), it);
+    return of == null ? null : readings.manifest(of, expr.key());
+  }
+
+  /**
+   * Reads an MBean's attribute. Returns null in a trimmed runtime without {@code java.management},
+   * where the classes for that cannot be loaded.
+   */
+  @Override
+  public @Nullable Object mbean(Expr.MBean expr, @Nullable Object it) {
+    return ModuleLayer.boot().findModule("java.management").isPresent()
+        ? MBeans.attribute(expr.objectName(), expr.attribute())
+        : null;
+  }
+
+  @Override
+  public @Nullable Object setting(Expr.Setting expr, @Nullable Object it) {
+    return switch (expr.origin()) {
+      case VARIABLE -> System.getenv(expr.name());
+      case PROPERTY -> System.getProperty(expr.name());
+    };
+  }
+
+  @Override
+  public @Nullable Object field(Expr.Field expr, @Nullable Object it) {
+    if (expr.of() instanceof Expr.Static root) {
+      var type = staticClass(root, it);
+      return type == null ? null : members.staticField(type, expr.name());
+    }
+    return several.step(value(expr.of(), it), target -> members.field(target, expr.name()));
+  }
+
+  @Override
+  public @Nullable Object call(Expr.Call expr, @Nullable Object it) {
+    var isStatic = expr.of() instanceof Expr.Static;
+    var arguments = new @Nullable Object[expr.arguments().size()];
+    for (var i = 0; i < arguments.length; i++) {
+      var argument = expr.arguments().get(i);
+      var value = value(argument, it);
+      if (value == null) {
+        return null;
+      } else if (!(argument instanceof Expr.Literal) && TextValue.mayContainText(value, isStatic)) {
+        derived.note(expr);
+      }
+      arguments[i] = value;
+    }
+    if (expr.of() instanceof Expr.Static root) {
+      var type = staticClass(root, it);
+      return type == null
+          ? null
+          : elements.drainIfIterator(members.callStatic(type, expr.method(), arguments));
+    }
+    return several.step(
+        value(expr.of(), it),
+        target -> {
+          var result = elements.drainIfIterator(read(target, expr.method(), arguments));
+          if (target instanceof CharSequence && result instanceof Number) {
+            derived.note(expr);
+          }
+          return result;
+        });
+  }
+
+  /**
+   * Calls a method that a profile names. A map's {@code get} and {@code getOrDefault} are emulated
+   * by {@link KeyedValue}, since they could reorder a cache while its owner iterates over it.
+   */
+  private @Nullable Object read(Object target, String method, @Nullable Object[] arguments) {
+    var key = arguments.length == 0 ? null : arguments[0];
+    if (target instanceof Map<?, ?> map && key != null && !Comparing.hasUrl(key)) {
+      if (method.equals("get") && arguments.length == 1) {
+        return KeyedValue.find(map, key);
+      } else if (method.equals("getOrDefault") && arguments.length == 2) {
+        var value = KeyedValue.find(map, key);
+        return value == null ? arguments[1] : value;
+      }
+    }
+    // Test the name here, so that other calls do not load the class SpringBeans.
+    if (method.startsWith("getBean") && SpringBeans.mayCreateBean(target, method)) {
+      return new SpringBeans(target, members).read(method, arguments);
+    }
+    return members.read(target, method, arguments);
+  }
+
+  private @Nullable Class<?> staticClass(Expr.Static root, @Nullable Object it) {
+    var near = classNear(root.near(), it);
+    return near == null ? null : loadedClasses.find(root.className(), near.getClassLoader());
+  }
+
+  /**
+   * Returns the class of an expression's value, or the value itself if it is a class; null if it
+   * has no value. Without an expression, returns the server's instrumented class.
+   */
+  private @Nullable Class<?> classNear(@Nullable Expr expr, @Nullable Object it) {
+    if (expr == null) {
+      return captured.hostClass();
+    }
+    var value = value(expr, it);
+    return value == null || value instanceof Class<?> ? (Class<?>) value : value.getClass();
+  }
+
+  /**
+   * Evaluates {@code [key]}: looks the key up in a map or, for a number and another container,
+   * selects a non-null element by its index. Returns null if there is no such element.
+   */
+  @Override
+  public @Nullable Object at(Expr.At expr, @Nullable Object it) {
+    var of = value(expr.of(), it);
+    var key = expr.key().value();
+    return key instanceof Integer index
+        ? at(of, index)
+        : several.step(
+            of, each -> each instanceof Map<?, ?> map ? KeyedValue.find(map, key) : null);
+  }
+
+  private @Nullable Object at(@Nullable Object of, Integer index) {
+    if (of instanceof Map<?, ?> map) {
+      return KeyedValue.find(map, index);
+    }
+    var items = of == null ? null : elements.of(of);
+    return items != null && index >= 0 && index < items.size() ? items.get(index) : null;
+  }
+
+  @Override
+  public @Nullable Object each(Expr.Each expr, @Nullable Object it) {
+    var of = value(expr.of(), it);
+    var inside = of == null ? null : several.elements(of);
+    // A name may already stand for several values, as with "keep": "all". If none of them is a
+    // container, name[*] returns these values. Otherwise it returns their elements, which released
+    // profiles rely on.
+    return inside == null && of instanceof ManyValues && expr.of() instanceof Expr.Name
+        ? of
+        : inside;
+  }
+
+  private @Nullable List<Object> elementsOf(Expr expr, @Nullable Object it) {
+    var of = value(expr, it);
+    return of == null ? null : elements.of(of);
+  }
+
+  @Override
+  public @Nullable Object aggregate(Expr.Aggregate expr, @Nullable Object it) {
+    var operands = new ArrayList<Object>();
+    var absent = new ArrayList<Expr>(0);
+    for (var operand : expr.of()) {
+      var value = value(operand, it);
+      if (value != null) {
+        operands.add(value);
+      } else if (readings.dependsOnGoneObject(operand)) {
+        return null; // Without a garbage collected operand, the sum or count would be wrong.
+      } else {
+        absent.add(operand);
+      }
+    }
+    return operands.isEmpty()
+        ? null
+        : readings.despite(absent, Aggregates.of(expr.function(), operands, elements));
+  }
+
+  @Override
+  public @Nullable Object quantified(Expr.Quantified expr, @Nullable Object it) {
+    var items = elementsOf(expr.of(), it);
+    if (items == null) {
+      return null;
+    }
+    var kept = new ArrayList<Object>();
+    var unknown = 0;
+    // "any" and "none" look for an element that meets the condition, "all" for one that does not.
+    var sought = expr.quantifier() != Quantifier.ALL;
+    for (var item : items) {
+      ReadingFailed.throwIfCancelled();
+      var holds = test(expr.condition(), item);
+      if (holds == null) {
+        unknown++;
+      } else if (holds == sought && expr.quantifier() != Quantifier.WHERE) {
+        return expr.quantifier() == Quantifier.ANY;
+      } else if (holds == sought) {
+        kept.add(item);
+      }
+    }
+    if (unknown > 0 && unknown == items.size()) {
+      return null;
+    }
+    return readings.despite(
+        unknown == 0 ? List.of() : List.of(expr.condition()),
+        expr.quantifier() == Quantifier.WHERE
+            ? new ManyValues(kept)
+            : (Object) (expr.quantifier() != Quantifier.ANY));
+  }
+
+  @Override
+  public @Nullable Object unary(Expr.Unary expr, @Nullable Object it) {
+    return switch (expr.question()) {
+      case NOT -> {
+        var inner = test(expr.of(), it);
+        yield inner == null ? null : (Boolean) !inner;
+      }
+      case EXISTS -> exists(expr.of(), it);
+      case FLAG -> several.step(value(expr.of(), it), TextValue::flag);
+    };
+  }
+
+  /**
+   * Returns whether an expression has a value; null (unknown) if it has none and uses a captured
+   * object that is lost, as by garbage collection.
+   */
+  private @Nullable Boolean exists(Expr expr, @Nullable Object it) {
+    if (value(expr, it) != null) {
+      return true;
+    }
+    return readings.dependsOnGoneObject(expr) ? null : (Boolean) false;
+  }
+
+  @Override
+  public @Nullable Object binary(Expr.Binary expr, @Nullable Object it) {
+    return switch (expr.operator()) {
+      case AND -> combine(expr, it, false);
+      case OR -> combine(expr, it, true);
+      case EQUAL -> both(expr, it, Comparing::equal);
+      case UNEQUAL -> both(expr, it, (left, right) -> !Comparing.equal(left, right));
+      case LESS -> both(expr, it, (left, right) -> Comparing.order(left, right) < 0);
+      case GREATER -> both(expr, it, (left, right) -> Comparing.order(left, right) > 0);
+      case STARTS -> both(expr, it, (text, substring) -> text(text).startsWith(text(substring)));
+      case ENDS -> both(expr, it, (text, substring) -> text(text).endsWith(text(substring)));
+      case CONTAINS -> both(expr, it, (text, substring) -> text(text).contains(text(substring)));
+      case IN -> both(expr, it, (value, several) -> isAmong(value, elements.of(several)));
+      case PLUS -> both(expr, it, (left, right) -> Numbers.sum(left, right, false));
+      case MINUS -> both(expr, it, (left, right) -> Numbers.sum(left, right, true));
+    };
+  }
+
+  private interface Computation {
+    @Nullable Object of(Object left, Object right);
+  }
+
+  private @Nullable Object both(Expr.Binary expr, @Nullable Object it, Computation computation) {
+    var left = value(expr.left(), it);
+    var right = value(expr.right(), it);
+    return left == null || right == null ? null : computation.of(left, right);
+  }
+
+  private static @Nullable Boolean isAmong(Object value, @Nullable List<Object> items) {
+    if (items == null) {
+      return null;
+    }
+    for (var item : items) {
+      ReadingFailed.throwIfCancelled();
+      if (Comparing.equal(value, item)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public @Nullable Object numberIn(Expr.NumberIn expr, @Nullable Object it) {
+    return several.step(
+        value(expr.of(), it), text -> TextValue.number(text, expr.min(), expr.max()));
+  }
+
+  @Override
+  public @Nullable Object versionAfter(Expr.VersionAfter expr, @Nullable Object it) {
+    return several.step(
+        value(expr.of(), it), each -> VersionText.after(expr.name(), text(each)).orElse(null));
+  }
+
+  @Override
+  public @Nullable Object choice(Expr.Choice expr, @Nullable Object it) {
+    var holds = test(expr.condition(), it);
+    if (holds == null) {
+      return null;
+    }
+    var otherwise = expr.otherwise();
+    var chosen = holds ? expr.value() : otherwise;
+    return chosen == null ? null : value(chosen, it);
+  }
+
+  @Override
+  public @Nullable Object is(Expr.Is expr, @Nullable Object it) {
+    var value = value(expr.of(), it);
+    return value == null ? null : (Boolean) Types.isInstance(value, expr.className());
+  }
+
+  /**
+   * Evaluates {@code and} or {@code or} in three-valued logic, where null is unknown.
+   *
+   * @param decisive the value with which one side decides alone: false for {@code and}, true for
+   *     {@code or}
+   */
+  private @Nullable Boolean combine(Expr.Binary expr, @Nullable Object it, boolean decisive) {
+    var first = test(expr.left(), it);
+    if (first != null && first == decisive) {
+      return decisive;
+    }
+    var second = test(expr.right(), it);
+    if (second != null && second == decisive) {
+      return readings.despite(first == null ? List.of(expr.left()) : List.of(), decisive);
+    }
+    return (first == null || second == null) ? null : (Boolean) !decisive;
+  }
+}

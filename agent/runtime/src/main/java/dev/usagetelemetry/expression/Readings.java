@@ -1,0 +1,405 @@
+package dev.usagetelemetry.expression;
+
+import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.WeakIdentitySet;
+import dev.usagetelemetry.classpath.ClassPathFacts;
+import dev.usagetelemetry.count.Counted;
+import dev.usagetelemetry.count.Counts;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Field.Alternatives;
+import dev.usagetelemetry.model.Field.Cases;
+import dev.usagetelemetry.model.Field.Source;
+import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.profile.DerivedFromText;
+import dev.usagetelemetry.profile.PerElementLets;
+import dev.usagetelemetry.reflect.Comparing;
+import dev.usagetelemetry.reflect.Members;
+import dev.usagetelemetry.reflect.ReadingFailed;
+import dev.usagetelemetry.reflect.Unwrapping;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates one profile's expressions on its captured objects. Each report has its own instance,
+ * which caches the values of named expressions so that they are consistent.
+ *
+ * <p>Null means absent, as for a member that this server version lacks, and is neither an error nor
+ * zero. An error, such as a server's exception, is a {@link ReadingFailed}.
+ */
+public final class Readings {
+
+  private final Map<String, List<Expr>> lets;
+  private final CapturedObjects captured;
+  private final Counts counts;
+  private final Members members;
+  private final Elements elements;
+  private final Evaluation evaluation;
+  private final Set<String> perElementLets;
+  private final DerivedFromText derived;
+  private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
+  private final SkippedOperands skipped = new SkippedOperands();
+  private final JvmClasses jvm;
+  private @Nullable Field upstreamVersion;
+  private boolean readsCurrentFiles;
+
+  public Readings(
+      Map<String, List<Expr>> lets,
+      CapturedObjects captured,
+      Consumer<Class<?>> opener,
+      JvmClasses jvm) {
+    this(lets, captured, Counts.NONE, opener, jvm);
+  }
+
+  /**
+   * Creates the evaluator for one report.
+   *
+   * @param lets the profile's named expressions, in dependency order
+   * @param opener opens the package of a class for reflection
+   * @param jvm the classes that are already loaded, in which a profile's class names are looked up
+   */
+  public Readings(
+      Map<String, List<Expr>> lets,
+      CapturedObjects captured,
+      Counts counts,
+      Consumer<Class<?>> opener,
+      JvmClasses jvm) {
+    this.counts = counts;
+    this.jvm = jvm;
+    this.lets = lets;
+    this.captured = captured;
+    this.members = new Members(opener);
+    this.elements = new Elements(members);
+    this.derived = new DerivedFromText(lets);
+    this.evaluation =
+        new Evaluation(
+            this,
+            captured,
+            members,
+            elements,
+            new ElementSteps(members, elements),
+            new LoadedClasses(jvm),
+            derived);
+    this.perElementLets = PerElementLets.in(lets);
+  }
+
+  /**
+   * Makes {@code resource} and {@code manifest} read files as they are now, and not as the server
+   * has loaded them. An opt-out in a file counts whenever it is written.
+   */
+  public Readings withCurrentFiles() {
+    readsCurrentFiles = true;
+    return this;
+  }
+
+  @Nullable String resource(Class<?> near, String path, String key) {
+    return readsCurrentFiles
+        ? ClassPathFacts.resource(near, path, key)
+        : captured.loadedFacts().resource(near, path, key, jvm);
+  }
+
+  @Nullable String manifest(Class<?> of, String key) {
+    return readsCurrentFiles
+        ? ClassPathFacts.manifest(of, key)
+        : captured.loadedFacts().manifest(of, key, jvm);
+  }
+
+  /**
+   * Reads the current value of a report's field; null if it is absent.
+   *
+   * @throws ReadingFailed if it cannot be read, has the wrong type, or is a number or a version
+   *     that was computed from a text and so could reveal it
+   */
+  public @Nullable Reading read(Field field) {
+    var reading = new TypedReadings(this, elements).of(field);
+    if (reading instanceof Reading.Version version && field.equals(upstreamVersion)) {
+      var jar = ClassPathFacts.location(captured.hostClass());
+      return new Reading.Version(DistributorBuilds.marked(version.text(), jar));
+    }
+    return reading;
+  }
+
+  /**
+   * Sets which field holds the server's version, which gets the suffix {@code +build} in a
+   * distributor's or a development build. Call this before any reading.
+   */
+  public void markDistributorsIn(Field version) {
+    upstreamVersion = version;
+  }
+
+  /**
+   * Returns the time span that this report's counters cover; empty if no counter applies to this
+   * server.
+   */
+  public Optional<Duration> countedFor() {
+    return Optional.ofNullable(counts.period());
+  }
+
+  /**
+   * Returns the boolean value of the first of these expressions that has a value.
+   *
+   * @throws ReadingFailed if none has a value, or if the value is no boolean
+   */
+  public boolean holds(List<Expr> alternatives) {
+    var value = first(alternatives, null);
+    if (value instanceof Boolean holds) {
+      return holds;
+    }
+    throw value == null
+        ? new ReadingFailed("has no value")
+        : ReadingFailed.wrongType(value, "true or false");
+  }
+
+  public @Nullable String text(List<Expr> alternatives) {
+    var value = first(alternatives, null);
+    return value == null ? null : Comparing.text(value);
+  }
+
+  /**
+   * Takes the value of the first of these expressions that has one, and returns the text of each of
+   * its elements, or its own text if it is no container; null if there is no value.
+   */
+  public @Nullable List<String> texts(List<Expr> alternatives) {
+    var value = first(alternatives, null);
+    if (value == null) {
+      return null;
+    }
+    // Treat a Path as one value, although it is iterable over its own name elements.
+    var each = value instanceof Path ? null : elements.of(value);
+    return (each == null ? List.of(value) : each).stream().map(Comparing::text).toList();
+  }
+
+  /**
+   * Returns a field's raw value; null if it is absent or unknown. For a list of conditions, the
+   * value is the word assigned to the first true one, or an empty text if some are false and none
+   * is true.
+   */
+  @Nullable Object read(Source source, @Nullable Object it) {
+    if (source instanceof Alternatives alternatives) {
+      return first(alternatives.expressions(), it);
+    }
+    @Nullable Object token = null;
+    var unknown = new ArrayList<Expr>(0);
+    for (var each : ((Cases) source).cases()) {
+      var holds = evaluation.test(each.condition(), it);
+      if (holds == null && dependsOnGoneObject(each.condition())) {
+        return null;
+      } else if (holds == null) {
+        unknown.add(each.condition());
+      } else if (holds) {
+        token = each.token();
+        break;
+      } else {
+        token = "";
+      }
+    }
+    return despite(unknown, token);
+  }
+
+  /**
+   * Returns {@code value}. Unless it is null, also records that it was computed without these
+   * operands, so that the command {@code preview} can say so.
+   */
+  <T> @Nullable T despite(List<Expr> absentOperands, @Nullable T value) {
+    for (var i = 0; value != null && i < absentOperands.size(); i++) {
+      skipped.add(absentOperands.get(i));
+    }
+    return value;
+  }
+
+  List<Expr> skippedOperands() {
+    return skipped.all();
+  }
+
+  /**
+   * Returns the value of the first expression that has one, or null. It tries no further expression
+   * after one whose captured object is lost, as by garbage collection.
+   */
+  public @Nullable Object first(List<Expr> alternatives, @Nullable Object it) {
+    return first(alternatives, it, false);
+  }
+
+  /**
+   * Returns the value of the first expression that has one, or null. It tries no further expression
+   * after one whose captured object is lost, as by garbage collection.
+   *
+   * @param canRevealText true if the value will be sent as a number or a version. It is then
+   *     refused if it was computed from a text, or is from an environment variable and begins like
+   *     an IP address
+   */
+  @Nullable Object first(List<Expr> alternatives, @Nullable Object it, boolean canRevealText) {
+    for (var alternative : alternatives) {
+      var value = evaluate(alternative, it);
+      if (value != null && canRevealText && derived.isDerived(alternative)) {
+        throw new ReadingFailed("was derived from text, and can only be compared").at(alternative);
+      } else if (canRevealText
+          && value instanceof String text
+          && VersionText.beginsWithAddress(text)
+          && derived.isFromVariable(alternative)) {
+        throw new ReadingFailed("may be an address").at(alternative);
+      } else if (value != null || dependsOnGoneObject(alternative)) {
+        return value;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns whether any of these expressions uses a captured object that is lost, because it was
+   * garbage collected or there were too many objects to keep.
+   */
+  public boolean dependsOnGoneObject(List<Expr> expressions) {
+    for (var capture : capturesIn(expressions)) {
+      if (captured.isGone(capture)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean dependsOnGoneObject(Expr expr) {
+    return dependsOnGoneObject(List.of(expr));
+  }
+
+  /**
+   * Returns whether the expressions refer to objects captured from the server, and none of these is
+   * available.
+   */
+  public boolean lackAllCaptures(List<Expr> expressions) {
+    var captures = capturesIn(expressions);
+    for (var capture : captures) {
+      if (captured.get(capture) != null) {
+        return false;
+      }
+    }
+    return !captures.isEmpty();
+  }
+
+  private Set<String> capturesIn(List<Expr> expressions) {
+    var names = new HashSet<String>();
+    addNames(expressions, names);
+    names.removeAll(lets.keySet());
+    return names;
+  }
+
+  /**
+   * Collects the names that expressions use, also through {@code let}s (named expressions). Follows
+   * each let only once, since the time could otherwise double with each level.
+   */
+  private void addNames(List<Expr> expressions, Set<String> to) {
+    for (var expression : expressions) {
+      if (!(expression instanceof Expr.Name name)) {
+        addNames(expression.operands(), to);
+      } else if (to.add(name.name())) {
+        addNames(lets.getOrDefault(name.name(), List.of()), to);
+      }
+    }
+  }
+
+  /**
+   * Returns whether an expression's value depends on {@code it}, the current element of an
+   * enclosing iteration, directly or through a named expression.
+   */
+  boolean isOfAnElement(Expr expr) {
+    if (expr instanceof Expr.Quantified quantified) {
+      return isOfAnElement(quantified.of());
+    }
+    return expr instanceof Expr.It
+        || (expr instanceof Expr.Name name && perElementLets.contains(name.name()))
+        || expr.operands().stream().anyMatch(this::isOfAnElement);
+  }
+
+  @Nullable List<Expr> let(String name) {
+    return lets.get(name);
+  }
+
+  String whyAbsent(String capture) {
+    if (counts.has(capture)) {
+      return "this version does not have what " + capture + " counts";
+    } else if (captured.isFull(capture)) {
+      return capture + " had more than " + WeakIdentitySet.MAX_SIZE + " objects";
+    }
+    var gone = captured.findGoneObject(capture);
+    return gone == null ? "nothing is captured as " + capture : Absence.describeGone(capture, gone);
+  }
+
+  /**
+   * Returns the server's own logger that an expression leads to; null if there is none, or if it is
+   * a no-op logger.
+   */
+  public @Nullable Object logger(Expr path) {
+    var found = evaluate(path, null);
+    return found == null || isPlaceholder(found) ? null : found;
+  }
+
+  public boolean log(Object logger, String text) {
+    return members.logInfo(logger, text);
+  }
+
+  /**
+   * Returns whether a logger's class name suggests that it logs nothing, as {@code NullLog} and
+   * {@code NOPLogger} do.
+   */
+  private static boolean isPlaceholder(Object logger) {
+    var name = logger.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    return name.startsWith("null") || name.startsWith("nop") || name.startsWith("noop");
+  }
+
+  @Nullable Object evaluate(Expr expr, @Nullable Object it) {
+    try {
+      return Unwrapping.unwrap(evaluation.visit(expr, it), members);
+    } catch (ReadingFailed failed) {
+      throw failed.at(expr);
+    }
+  }
+
+  private void requireKnown(String capture) {
+    var why = captured.whyUnknown(capture);
+    if (why != null) {
+      throw new ReadingFailed(why);
+    }
+  }
+
+  /**
+   * Returns the counts of the named counter; null if there is no such counter in this version of
+   * the server. Throws if its hook has failed.
+   */
+  @Nullable Counted counted(String name) {
+    requireKnown(name);
+    return counts.of(name);
+  }
+
+  /**
+   * Returns the value of a name in a profile's expression: a counter's total, a captured object or
+   * the result of a named expression; null if it is absent.
+   */
+  @Nullable Object named(String name, @Nullable Object it) {
+    var let = lets.get(name);
+    if (counts.has(name)) {
+      var counted = counted(name);
+      return counted == null ? null : counted.total();
+    } else if (let == null) {
+      requireKnown(name);
+      return captured.get(name);
+    } else if (perElementLets.contains(name)) {
+      return first(let, it);
+    }
+    var known = letValues.get(name);
+    if (known == null) {
+      known = Optional.ofNullable(first(let, null));
+      letValues.put(name, known);
+    }
+    return known.orElse(null);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.usagetelemetry.expression;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.usagetelemetry.count.Counted;
+import dev.usagetelemetry.expression.Reading.Member;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.Field.Alternatives;
+import dev.usagetelemetry.model.FieldKind;
+import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.reflect.Comparing;
+import dev.usagetelemetry.reflect.Numbers;
+import dev.usagetelemetry.reflect.ReadingFailed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the value of a field's expressions to the type that the profile has declared for the
+ * field.
+ */
+final class TypedReadings {
+
+  private final Readings readings;
+  private final Elements elements;
+
+  TypedReadings(Readings readings, Elements elements) {
+    this.readings = readings;
+    this.elements = elements;
+  }
+
+  @Nullable Reading of(Field field) {
+    var kind = field.kind();
+    if (kind instanceof FieldKind.Tally tally && field.span() == Field.Span.USES) {
+      return field.captureNames().stream()
+          .flatMap(name -> Stream.ofNullable(readings.counted(name)))
+          .findFirst()
+          .map(counted -> new Reading.Tally(counted, tally.vocabulary()))
+          .orElse(null);
+    }
+    var value =
+        field.source() instanceof Alternatives ways
+            ? valueFor(kind, ways.expressions())
+            : readings.read(field.source(), null);
+    if (value == null) {
+      return kind instanceof FieldKind.Id id
+              && id.zeroWhenAbsent()
+              && !readings.dependsOnGoneObject(field.source().expressions())
+          ? new Reading.NoId()
+          : null;
+    }
+    return kind.accept(new Conversion(value));
+  }
+
+  private final class Conversion implements FieldKind.Visitor<Reading> {
+    private final Object value;
+
+    Conversion(Object value) {
+      this.value = value;
+    }
+
+    @Override
+    public Reading whole(FieldKind.Whole kind) {
+      return new Reading.Whole(wholeOf(value));
+    }
+
+    @Override
+    public Reading count(FieldKind.Count kind) {
+      return new Reading.Count(countOf(value));
+    }
+
+    @Override
+    public Reading flag(FieldKind.Flag kind) {
+      if (value instanceof Boolean flag) {
+        return new Reading.Flag(flag);
+      }
+      throw ReadingFailed.wrongType(value, "true or false");
+    }
+
+    @Override
+    public Reading version(FieldKind.Version kind) {
+      return new Reading.Version(ModuleVersions.text(value));
+    }
+
+    @Override
+    public Reading id(FieldKind.Id kind) {
+      return new Reading.Id(Comparing.text(value));
+    }
+
+    @Override
+    public Reading token(FieldKind.Token kind) {
+      return new Reading.Token(Comparing.text(value), kind.vocabulary());
+    }
+
+    @Override
+    public Reading tally(FieldKind.Tally kind) {
+      return new Reading.Tally(new Counted(byText(value), 0), kind.vocabulary());
+    }
+
+    @Override
+    public Reading versionTally(FieldKind.VersionTally kind) {
+      return new Reading.VersionTally(byText(value));
+    }
+
+    @Override
+    public Reading versions(FieldKind.Versions kind) {
+      return new Reading.Versions(
+          versionsOf(elements(value), kind), kind.vocabulary(), kind.packages().keySet());
+    }
+
+    @Override
+    public Reading members(FieldKind.Members kind) {
+      return new Reading.Members(membersOf(elements(value), kind), kind.vocabulary());
+    }
+  }
+
+  private static Long wholeOf(Object value) {
+    var number = Numbers.of(value);
+    if (number == null) {
+      throw ReadingFailed.wrongType(value, "a whole number");
+    }
+    return Numbers.toLongExact(number);
+  }
+
+  private Long countOf(Object value) {
+    var size = elements.count(value);
+    var count = size == null ? wholeOf(value) : size;
+    if (count < 0) {
+      throw new ReadingFailed("was a negative count");
+    }
+    return count;
+  }
+
+  private List<Object> elements(Object value) {
+    var all = elements.of(value);
+    if (all == null) {
+      throw ReadingFailed.wrongType(value, "several values");
+    }
+    return all;
+  }
+
+  private Map<String, Long> byText(Object value) {
+    return elements(value).stream().collect(groupingBy(Comparing::text, counting()));
+  }
+
+  private List<Reading.Named> versionsOf(List<Object> all, FieldKind.Versions as) {
+    var versions = new ArrayList<Reading.Named>();
+    for (var each : all) {
+      var name = readings.first(as.name(), each);
+      var version = readings.first(as.version(), each, true);
+      if (name != null) {
+        versions.add(
+            new Reading.Named(
+                Comparing.text(name), version == null ? "" : ModuleVersions.text(version)));
+      }
+    }
+    if (versions.isEmpty() && !all.isEmpty()) {
+      throw new ReadingFailed("had no element with a name");
+    }
+    return versions;
+  }
+
+  private List<Member> membersOf(List<Object> all, FieldKind.Members as) {
+    var members = new ArrayList<Member>();
+    for (var each : all) {
+      var id = readings.first(as.id(), each);
+      var state = readings.read(as.state(), each);
+      if (id != null && state != null) {
+        members.add(new Member(Comparing.text(id), Comparing.text(state)));
+      }
+    }
+    return members;
+  }
+
+  /**
+   * Returns the value of the first of these expressions that has one, or null. For a version field,
+   * it prefers a later value with a version to a text such as "Development Snapshot".
+   */
+  private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
+    if (!(kind instanceof FieldKind.Version)) {
+      return readings.first(alternatives, null, kind.canRevealText());
+    }
+    Object other = null;
+    for (var alternative : alternatives) {
+      var value = readings.first(List.of(alternative), null, kind.canRevealText());
+      if (value != null && VersionText.find(ModuleVersions.text(value)).isPresent()) {
+        return value;
+      } else if (value == null && readings.dependsOnGoneObject(alternative)) {
+        break;
+      }
+      other = other == null ? value : other;
+    }
+    return other;
+  }
+}

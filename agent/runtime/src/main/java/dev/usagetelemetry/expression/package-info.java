@@ -1,0 +1,5 @@
+/** Evaluates a profile's expressions on the captured objects. */
+@NullMarked
+package dev.usagetelemetry.expression;
+
+import org.jspecify.annotations.NullMarked;

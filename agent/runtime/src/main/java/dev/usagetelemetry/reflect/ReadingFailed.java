@@ -1,0 +1,86 @@
+package dev.usagetelemetry.reflect;
+
+import dev.usagetelemetry.instrument.AgentThread;
+import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.profile.ExprText;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown if a value cannot be read, as when the server throws, the type is wrong or time runs out.
+ * A value that is merely absent is null instead.
+ *
+ * <p>The message never contains a text of the server, other than class names.
+ */
+public final class ReadingFailed extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private @Nullable String step;
+
+  /**
+   * Creates the exception.
+   *
+   * @param reason a phrase such as "took too long" that can follow a field's name; never a text of
+   *     the server
+   */
+  public ReadingFailed(String reason) {
+    // Keep no cause, since a server's exception may contain names, paths and addresses.
+    super(reason, null, false, true);
+    setStackTrace(new StackTraceElement[0]);
+  }
+
+  public static ReadingFailed wrongType(Object value, String wanted) {
+    // Name the value's class in the error, except for ManyValues, which is internal to the agent
+    // and means nothing to a profile's author.
+    var what = value instanceof ManyValues ? "several values" : value.getClass().getName();
+    return new ReadingFailed("was " + what + ", not " + wanted);
+  }
+
+  /**
+   * Converts an exception that the server has thrown. Keeps only its class name and, for the
+   * operator's debug file, its stack trace.
+   */
+  static ReadingFailed of(InvocationTargetException thrown) {
+    var exception = thrown.getTargetException();
+    var failed = new ReadingFailed("threw " + exception.getClass().getName());
+    var frames = new ArrayList<StackTraceElement>();
+    frames.add(new StackTraceElement(exception.getClass().getName(), "(thrown)", null, -1));
+    frames.addAll(List.of(exception.getStackTrace()));
+    failed.setStackTrace(frames.toArray(StackTraceElement[]::new));
+    return failed;
+  }
+
+  /**
+   * Records which step of a profile's expression failed, unless a nested step is already recorded.
+   */
+  public ReadingFailed at(Expr failed) {
+    if (step == null) {
+      step = ExprText.of(failed);
+    }
+    return this;
+  }
+
+  /**
+   * Returns the failed step and the reason: {@code server.size() threw
+   * java.lang.IllegalStateException}.
+   */
+  public String describe() {
+    return (step == null ? "" : step + " ") + getMessage();
+  }
+
+  /** Skips the stack trace, since nobody reads the agent's own frames. */
+  @Override
+  public synchronized Throwable fillInStackTrace() {
+    return this;
+  }
+
+  /** Throws if the current thread was canceled because its reading has timed out. */
+  public static void throwIfCancelled() {
+    if (AgentThread.isCancelled()) {
+      throw new ReadingFailed("took too long");
+    }
+  }
+}

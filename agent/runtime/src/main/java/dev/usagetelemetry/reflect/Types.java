@@ -1,0 +1,40 @@
+package dev.usagetelemetry.reflect;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the type of an object by name, without loading a class. */
+public final class Types {
+
+  private Types() {}
+
+  public static boolean isInstance(Object value, String className) {
+    for (var type : of(value.getClass())) {
+      if (type.getName().equals(className)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public static Set<Class<?>> of(Class<?> start) {
+    var types = new LinkedHashSet<Class<?>>();
+    for (@Nullable Class<?> type = start; type != null; type = type.getSuperclass()) {
+      types.add(type);
+    }
+    for (var type : List.copyOf(types)) {
+      addInterfaces(type, types);
+    }
+    return types;
+  }
+
+  private static void addInterfaces(Class<?> type, Set<Class<?>> to) {
+    for (var parent : type.getInterfaces()) {
+      if (to.add(parent)) {
+        addInterfaces(parent, to);
+      }
+    }
+  }
+}

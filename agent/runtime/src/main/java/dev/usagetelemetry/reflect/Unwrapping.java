@@ -1,0 +1,67 @@
+package dev.usagetelemetry.reflect;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a value out of nested wrappers, such as an Optional in a completed future, so that a
+ * profile need not call {@code get()}. An empty wrapper yields null.
+ */
+public final class Unwrapping {
+
+  /**
+   * The limit on nested wrappers such as Optional, which ends the loop if a wrapper contains
+   * itself.
+   */
+  private static final int MAX_DEPTH = 16;
+
+  private static final WrapperTypes[] WRAPPERS = WrapperTypes.values();
+
+  private Unwrapping() {}
+
+  public static @Nullable Object unwrap(@Nullable Object value, Members members) {
+    return unwrap(value, members, false);
+  }
+
+  /**
+   * Unwraps nested wrappers such as Optional, but stops at any class that is not the JDK's, since a
+   * server's own future may block.
+   */
+  public static @Nullable Object unwrapJdk(@Nullable Object value, Members members) {
+    return unwrap(value, members, true);
+  }
+
+  private static @Nullable Object unwrap(@Nullable Object value, Members members, boolean onlyJdk) {
+    var inside = value;
+    for (var depth = 0; depth < MAX_DEPTH; depth++) {
+      if (onlyJdk && inside != null && !PureCalls.isJdk(inside.getClass())) {
+        return inside;
+      }
+      var before = inside;
+      inside = unwrapOnce(inside, members);
+      if (inside == before) {
+        return inside;
+      }
+    }
+    throw new ReadingFailed("was a wrapper that contains itself");
+  }
+
+  private static @Nullable Object unwrapOnce(@Nullable Object value, Members members) {
+    if (value == null) {
+      return null;
+    }
+    for (var box : WRAPPERS) {
+      if (box.matches(value)) {
+        return box.unwrap(value);
+      }
+    }
+    return scalaOption(value, members);
+  }
+
+  private static @Nullable Object scalaOption(Object value, Members members) {
+    return switch (value.getClass().getName()) {
+      case "scala.Some" -> members.call(value, "get");
+      case "scala.None$" -> null;
+      default -> value;
+    };
+  }
+}
