@@ -208,6 +208,9 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>${quick-jvm} ${argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <systemPropertyVariables>
+              <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
