@@ -50,7 +50,7 @@
       <!-- Scanners read off it which libraries are inside, and in which versions. -->
       <unzip src="@{jar}" dest="${layout}">
         <patternset>
-          <include name="META-INF/maven/**"/>
+          <include name="META-INF/maven/**/pom.properties"/>
         </patternset>
       </unzip>
     </sequential>
