@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.AgentTool;
@@ -133,6 +134,22 @@ class DraftsIT {
       assertThat(message.at("/version").asString()).isEqualTo("4.3.0");
       assertThat(message.at("/configuration/cloneSubmodules").toString()).isEqualTo("true");
       assertThat(message.at("/configuration/cloneOnStart").toString()).isEqualTo("false");
+    }
+  }
+
+  @Test
+  void a_worker_reports_although_its_framework_never_starts_a_server() throws Exception {
+    var netty = ServerFiles.of("netty", TestedVersions.newest("netty")) + "/*";
+    var command = command("NettyWorker", netty);
+    var draft = draft("NettyWorker", directory.resolve("main") + File.pathSeparator + netty);
+    try (var receiver = new Receiver();
+        var worker =
+            command
+                .agent("profiles=" + draft + "," + QuickSettings.reportingTo(receiver))
+                .start()) {
+      receiver.awaitAny();
+
+      assertThat(worker.console()).containsPattern("usage data about Netty ?Worker");
     }
   }
 

@@ -9,10 +9,16 @@ import dev.usagetelemetry.profile.SharedCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The frameworks and containers whose start a built-in profile recognizes. */
 final class Frameworks {
+
+  private static final Pattern SERVING =
+      Pattern.compile(
+          ".*(Server|Servlet|Verticle|Launcher|\\.boot\\.).*"
+              + "|.*\\.(Application|Main|Tomcat|Undertow|Quarkus|Micronaut|Hazelcast)");
 
   private final ClassFiles classes;
   private final List<String> rootPackages;
@@ -32,6 +38,11 @@ final class Frameworks {
 
   boolean has(String className) {
     return rootPackages.stream().anyMatch(className::startsWith);
+  }
+
+  /** Returns whether a program uses this class to serve with a framework, and not as a client. */
+  boolean servesWith(String className) {
+    return has(className) && SERVING.matcher(className).matches();
   }
 
   /** Returns a class of the application that a framework's own main class launches. */

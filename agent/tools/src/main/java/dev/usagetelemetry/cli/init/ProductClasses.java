@@ -100,20 +100,25 @@ final class ProductClasses {
     }
   }
 
-  /** Returns whether a class that the main class leads to uses one of these frameworks. */
+  /** Returns whether a class that the main class leads to serves with one of these frameworks. */
   boolean runOn(Frameworks frameworks) {
-    return distances.keySet().stream().flatMap(this::mentionedBy).anyMatch(frameworks::has);
+    return distances.keySet().stream().flatMap(this::mentionedBy).anyMatch(frameworks::servesWith);
   }
 
   /** Returns whether the product seems to open a TCP port, by itself or through a library. */
-  boolean openPort() {
+  boolean openPort(Frameworks frameworks) {
     var seen = new HashSet<>(distances.keySet());
     var level = List.copyOf(seen);
     for (var depth = 0; depth <= MAX_LIBRARY_DEPTH; depth++) {
+      // A framework's client classes mention its server's, so the search does not enter it.
       level =
-          level.stream().flatMap(it -> classes.mentionedBy(it).stream()).filter(seen::add).toList();
+          level.stream()
+              .filter(it -> mentions.containsKey(it) || !frameworks.has(it))
+              .flatMap(it -> classes.mentionedBy(it).stream())
+              .filter(seen::add)
+              .toList();
     }
-    return seen.stream().anyMatch(LISTENER.asMatchPredicate());
+    return seen.stream().anyMatch(LISTENER.asMatchPredicate().or(frameworks::servesWith));
   }
 
   /** Returns the classes whose objects may be worth capturing, the most promising one first. */

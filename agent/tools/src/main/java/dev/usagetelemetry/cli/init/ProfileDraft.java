@@ -36,6 +36,7 @@ public final class ProfileDraft {
 
   private final ClassShape named;
   private final ClassFiles classes;
+  private final Frameworks frameworks;
   private final List<String> ownClasses;
   private final ProductClasses product;
   private final Optional<String> quarkusHook;
@@ -45,6 +46,7 @@ public final class ProfileDraft {
   private ProfileDraft(ClassShape named, Frameworks frameworks, ClassFiles classes) {
     this.named = named;
     this.classes = classes;
+    this.frameworks = frameworks;
     this.ownClasses = new Product(named.name(), classes).releasedClasses();
     this.product = new ProductClasses(named.name(), ownClasses, classes);
     this.hasMain = hasMain(named.name(), classes);
@@ -121,7 +123,7 @@ public final class ProfileDraft {
    * framework or a port by itself, so {@code main} means the start only if there is neither.
    */
   private String withoutStartMethod(boolean hasObject, ClassShape object) {
-    var means = runsOnFramework || product.openPort() ? "" : CaptureDraft.STARTED;
+    var means = runsOnFramework || product.openPort(frameworks) ? "" : CaptureDraft.STARTED;
     // In Scala and Kotlin, the static main method may only forward to an object.
     var places =
         Stream.of(
