@@ -2,8 +2,15 @@
 groups:
   - name: usage-telemetry-collector
     rules:
+      # A pod that is gone or pending is no target, so its "up" ends instead of becoming 0. The
+      # second clause reports for a day that one Service has lost all its pods, and the last
+      # clause reports that there is no collector at all.
       - alert: CollectorIsDown
-        expr: up{job="collector"} == 0
+        expr: >-
+          up{job=~"collector|usage"} == 0
+          or (max by (job, namespace, service) (last_over_time(up{job=~"collector|usage"}[1d]))
+            unless on (job, namespace, service) up)
+          or on (job) absent(up{job="collector"})
         for: 5m
       - alert: CollectorGetsNoMessages
         expr: up{job="collector"} unless on (job) increase(telemetry_messages_total[1d]) > 0
@@ -27,7 +34,7 @@ groups:
       - alert: CollectorStoreIsBehind
         expr: telemetry_store_behind_seconds > 60
         for: 5m
-  # These rules read /figures.txt, which Prometheus scrapes as another job. Three things make them
+  # These rules read /figures.txt, which Prometheus scrapes as the job "usage". Three things make them
   # work in Kubernetes:
   # - label_replace takes the service's name back from exported_service. Prometheus moves it there
   #   if the target has a label "service" of its own, as with a ServiceMonitor.

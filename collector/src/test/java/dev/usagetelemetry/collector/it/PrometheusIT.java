@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -189,7 +191,7 @@ class PrometheusIT {
     var expectation =
         """
               - eval_time: %s
-                expr: ALERTS{alertstate="firing"}
+                expr: ALERTS{alertstate="firing",job="usage"}
                 exp_samples:
                   - {value: 1, labels: 'ALERTS{FIRING,alertname="ServiceHasANewAdvisory",service="shop",advisory="new",severity="high"}'}
                   - {value: 1, labels: 'ALERTS{FIRING,alertname="ServiceIsSilent",service="silent"}'}
@@ -210,6 +212,43 @@ class PrometheusIT {
             + Stream.of("71h", "72h5m", "72h10m", "74h")
                 .map(expectation::formatted)
                 .collect(Collectors.joining()));
+  }
+
+  /** The columns are the values of "up", one an hour, of an intake, a store and the page. */
+  @ParameterizedTest
+  @CsvSource({
+    "1x50, 1x50, 1x50, 3h, 0",
+    "1x50, _x50, _x50, 3h, 0",
+    "1x50, 1 stale, 1x50, 3h, 1",
+    "1x50, 1x50, 1 0x50, 3h, 1",
+    "1 stale, _x50, _x50, 3h, 1",
+    "1 stale, 1 stale, 1 stale, 30h, 1"
+  })
+  void an_alert_fires_when_a_pod_is_gone(
+      String intake, String store, String page, String time, int alerts) throws Exception {
+    assertRulesPass(
+        """
+        rule_files: [alerts.yml]
+        evaluation_interval: 1h
+        tests:
+          - interval: 1h
+            input_series:
+              - {series: 'up{job="collector",service="intake"}', values: %s}
+              - {series: 'up{job="collector",service="store"}', values: %s}
+              - {series: 'up{job="usage",service="store"}', values: %s}
+            promql_expr_test:
+              - expr: count(ALERTS{alertname="CollectorIsDown",alertstate="firing"}) or vector(0)
+                eval_time: %s
+                exp_samples: [{labels: '{}', value: %d}]
+        """
+            .formatted(intake, store, page, time, alerts));
+  }
+
+  @Test
+  void the_service_monitor_keeps_the_password_out_of_the_user_name() throws Exception {
+    assertThat(yaml("recipes.md"))
+        .contains("username:")
+        .doesNotContainPattern("username:.*PASSWORD");
   }
 
   private void assertRulesPass(String tests) throws IOException {
