@@ -43,8 +43,8 @@ public final class NoticeBoard {
   /**
    * A running version, with what the endpoint has said about it.
    *
-   * @param needsDates whether unknown support is logged as "not checked"; false for a library whose
-   *     makers publish no support dates
+   * @param needsDates whether unknown support is logged as "not checked"; false for one of the
+   *     {@link UndatedParts}, unless its line has ended
    * @param hasUncheckedLibraries true for a component that has libraries whose versions no message
    *     reports
    */
@@ -111,11 +111,13 @@ public final class NoticeBoard {
   }
 
   private Assessment ofPart(Optional<Notices> notices, RunningVersion part) {
-    var isUndated = UndatedParts.contains(part.id()) || UndatedParts.contains(part.name());
+    var id = UndatedParts.contains(part.id()) ? part.id() : part.name();
+    var hasEnded =
+        UndatedParts.endOf(id, part.version()).filter(end -> end.isReachedOn(today())).isPresent();
     return new Assessment(
         part,
         standingOf(notices, part),
-        !isUndated || notices.filter(Notices::hasDates).isPresent(),
+        !UndatedParts.contains(id) || hasEnded || notices.filter(Notices::hasDates).isPresent(),
         notices.filter(own -> !own.components().isEmpty()).isPresent());
   }
 

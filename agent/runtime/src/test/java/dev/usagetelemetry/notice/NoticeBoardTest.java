@@ -197,7 +197,7 @@ class NoticeBoardTest {
   }
 
   @Test
-  void the_log_does_not_miss_the_dates_of_a_part_whose_makers_publish_none() {
+  void the_log_does_not_miss_the_dates_of_an_undated_part_unless_its_line_has_ended() {
     board.answered(
         NoticeResponse.read(NoticeResponse.WITH_COMPONENTS),
         NoticeResponse.running("Kafka", "4.1.9"),
@@ -208,7 +208,7 @@ class NoticeBoardTest {
     assertThat(everyChange(board))
         .containsExactly(
             "checked: no known advisory affects Kafka 4.1.9, Netty 4.1.44; support goes on for Kafka 4.1.9",
-            "not checked: the advisories of Jackson 2.17.2");
+            "not checked: the advisories of Jackson 2.17.2; the support of Jackson 2.17.2");
   }
 
   @Test

@@ -108,7 +108,7 @@ class CatalogTest {
 
   private static void assertVerdict(Catalog catalog, String versions, AffectedStatus expected) {
     for (var version : versions == null ? new String[0] : versions.split(" ", -1)) {
-      assertThat(catalog.riskOf(List.of(new RunningVersion("tomcat", version)), DAY).verdict())
+      assertThat(catalog.riskOf(new RunningVersion("tomcat", version), DAY).verdict())
           .as(version)
           .isEqualTo(expected);
     }
@@ -136,7 +136,7 @@ class CatalogTest {
       throws IOException {
     var catalog = catalog(IN_TOMCAT_AND_BOOT);
     var parts = new Components(key, inside).inside("tomcat", version, BUILT_IN);
-    var risk = catalog.riskOf(parts, DAY);
+    var risk = riskOf(catalog, parts);
 
     assertThat(risk.verdict()).isEqualTo(verdict);
     assertThat(risk.advisories()).hasSize(advisories);
@@ -149,7 +149,7 @@ class CatalogTest {
       String tomcat, String artifacts) throws IOException {
     var parts = new Components("springBoot", "2.7.14").inside("tomcat", tomcat, BUILT_IN);
 
-    assertThat(catalog(IN_TOMCAT_AND_BOOT).riskOf(parts, DAY).advisories())
+    assertThat(riskOf(catalog(IN_TOMCAT_AND_BOOT), parts).advisories())
         .map(each -> String.join(" ", each.artifacts()))
         .containsExactly(artifacts);
   }
@@ -178,5 +178,9 @@ class CatalogTest {
         BUILT_IN,
         Instant.EPOCH,
         warnings::add);
+  }
+
+  private static NodeRisk riskOf(Catalog catalog, List<RunningVersion> parts) {
+    return new NodeRisk(parts.stream().map(part -> catalog.riskOf(part, DAY)).toList());
   }
 }

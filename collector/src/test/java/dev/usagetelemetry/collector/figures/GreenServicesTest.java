@@ -133,6 +133,38 @@ class GreenServicesTest {
     assertThat(row("spring-boot", json(WITH_A_DATABASE))).contains(support);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "components, vertx, 3.9.16, ended: ",
+    "components, vertx, 4.5.31, supported checked:",
+    "components, netty, 4.0.56.Final, ended: Netty",
+    "components, netty, 0.0.0, supported checked:",
+    "components, undertow, 2.1.8.Final, ended: Undertow",
+    "libraries, Logback, 1.4.14, ended: Logback",
+    "libraries, Jackson, 2.9.10, ended: Jackson",
+    "libraries, Jackson, 2.21.4, supported checked:"
+  })
+  void a_line_that_its_makers_have_ended_needs_no_list(
+      String section, String part, String version, String support) throws Exception {
+    var message = json(WITH_A_DATABASE);
+    message.withObjectProperty(section).put(part, version);
+
+    assertThat(row("spring-boot", message)).contains(support);
+  }
+
+  @Test
+  void an_announced_end_reaches_the_alerts_and_a_list_overrides_an_end() throws Exception {
+    lines.add("vertx 3.9");
+    var message = json(WITH_A_DATABASE);
+    message.withObjectProperty("components").put("vertx", "3.9.16").put("netty", "4.1.141.Final");
+
+    assertThat(row("spring-boot", message)).contains("supported checked:");
+    assertThat(FigureMetrics.text(figures))
+        .contains(
+            "service_support_end_timestamp_seconds{service=\"shop\"} "
+                + Instant.parse("2027-07-01T00:00:00Z").getEpochSecond());
+  }
+
   @Test
   void a_file_that_has_lost_a_product_does_not_make_it_supported() throws Exception {
     lines.remove("tomcat 11.0");

@@ -41,28 +41,33 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
         Advisories.in(sources, products, now, warnings));
   }
 
+  /** Returns a version's dates. The lists win over the ends of support that are built in. */
   public Release release(String product, String version) {
-    return versions == null ? Release.unlisted(version) : versions.about(product, version);
+    var listed = versions == null ? Release.unlisted(version) : versions.about(product, version);
+    return UndatedParts.endOf(Library.shortId(product), version)
+        .filter(end -> !listed.statesSupport())
+        .map(end -> new Release(version, listed.date(), end.day(), Support.ENDED))
+        .orElse(listed);
   }
 
   /**
-   * Returns whether a product, component or library makes its node's support unknown if its own
-   * support is unknown. Software whose makers publish no end-of-support dates does not, unless a
-   * version list has dates for it.
+   * Returns whether a product, component or library counts for its node's support on a day. One of
+   * the {@link UndatedParts} counts only if a version list has dates for it, or its line has ended.
    */
-  public boolean needsDates(String part) {
-    return !UndatedParts.contains(Library.shortId(part))
-        || (versions != null && versions.hasDatesOf(part));
+  public boolean countsForSupport(RunningVersion part, LocalDate day) {
+    return !UndatedParts.contains(Library.shortId(part.id()))
+        || (versions != null && versions.hasDatesOf(part.id()))
+        || release(part.id(), part.version()).supportOn(day) == Support.ENDED;
   }
 
   /**
    * Returns the combined support of a node's product, components and libraries on a day: ended if
-   * any has ended, and supported only if all are. Parts for which {@link #needsDates} is false are
-   * ignored, and the result is unknown if none remains.
+   * any has ended, and supported only if all are. Parts for which {@link #countsForSupport} is
+   * false are ignored, and the result is unknown if none remains.
    */
   public Support supportOf(List<RunningVersion> parts, LocalDate day) {
     return parts.stream()
-        .filter(part -> needsDates(part.id()))
+        .filter(part -> countsForSupport(part, day))
         .map(part -> release(part.id(), part.version()).supportOn(day))
         .reduce(Support::and)
         .orElse(Support.UNKNOWN);
@@ -84,15 +89,7 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
         .forEach(warnings);
   }
 
-  /**
-   * Returns the advisories and the support status of a node on a day.
-   *
-   * @param parts the product, followed by its components and libraries
-   */
-  public NodeRisk riskOf(List<RunningVersion> parts, LocalDate day) {
-    return new NodeRisk(parts.stream().map(part -> riskOf(part, day)).toList());
-  }
-
+  /** Returns the advisories and the support status of a product, component or library on a day. */
   public NodeRisk.Part riskOf(RunningVersion part, LocalDate day) {
     var findings = new AdvisoryMatches(advisories, part.id(), List.of(part.version()));
     var release = release(part.id(), part.version());

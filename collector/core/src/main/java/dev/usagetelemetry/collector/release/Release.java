@@ -40,7 +40,7 @@ public record Release(
     return supportEnds.isAfter(day) ? Support.SUPPORTED : Support.ENDED;
   }
 
-  boolean statesSupport() {
+  public boolean statesSupport() {
     return supportEnds != null || undated != Support.UNKNOWN;
   }
 

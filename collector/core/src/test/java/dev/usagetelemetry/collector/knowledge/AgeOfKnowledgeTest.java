@@ -148,7 +148,7 @@ class AgeOfKnowledgeTest {
   void an_empty_folder_clears_nobody_and_an_empty_list_says_that_there_has_been_no_advisory()
       throws IOException {
     var source = new Advisories.Source("shop", Files.createDirectory(folder.resolve("osv")));
-    var shop = List.of(new RunningVersion("shop", "2.0.0"));
+    var shop = new RunningVersion("shop", "2.0.0");
 
     assertThat(catalog(source).riskOf(shop, TODAY).verdict()).isEqualTo(AffectedStatus.UNKNOWN);
     assertThat(warnings).singleElement().asString().endsWith("put a file there that has only []");

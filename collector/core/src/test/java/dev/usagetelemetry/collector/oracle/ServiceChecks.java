@@ -152,11 +152,15 @@ final class ServiceChecks {
         "last_report_timestamp_seconds%s} %d"
             .formatted(of, label.isEmpty() ? last.day().toEpochDay() * Server.DAY : last.time()));
     var never = LocalDate.of(2090, 1, 1);
+    var endOfNetty41 = LocalDate.of(2027, 7, 1);
     nodes.stream()
         .flatMap(
             each ->
                 Stream.of(
                     world.releases().supportEnds(each.version()),
+                    each.components().contains(Component.EXPOSED_NETTY)
+                        ? endOfNetty41
+                        : LocalDate.MIN,
                     each.number(JAVA) == 17
                             || each.components().stream()
                                 .anyMatch(part -> part.version.startsWith("10.1"))

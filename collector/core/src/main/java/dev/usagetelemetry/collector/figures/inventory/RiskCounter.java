@@ -40,13 +40,14 @@ public final class RiskCounter {
           census.survey(census.byJava(), each -> hasEnded(ReleasedVersions.JAVA, each.java(), day));
       case UNSUPPORTED_COMPONENT ->
           census.survey(
-              census.byVersion().stream().filter(this::hasComponentWithSupport).toList(),
+              census.byVersion().stream().filter(each -> hasJudgedComponent(each, day)).toList(),
               each -> policy.catalog().supportOf(each.components(), day).hasEnded());
     };
   }
 
-  private boolean hasComponentWithSupport(Alike alike) {
-    return alike.components().stream().anyMatch(part -> policy.catalog().needsDates(part.id()));
+  private boolean hasJudgedComponent(Alike alike, LocalDate day) {
+    return alike.components().stream()
+        .anyMatch(part -> policy.catalog().countsForSupport(part, day));
   }
 
   private Ternary hasEnded(String product, String version, LocalDate day) {

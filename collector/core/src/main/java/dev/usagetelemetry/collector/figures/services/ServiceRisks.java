@@ -92,7 +92,8 @@ final class ServiceRisks {
         shown(
             withJava,
             part ->
-                judge(part).shown().support() == Support.UNKNOWN && catalog.needsDates(part.id())),
+                judge(part).shown().support() == Support.UNKNOWN
+                    && catalog.countsForSupport(part, today)),
         advisories,
         Instant.ofEpochSecond(nodes.from()));
   }
