@@ -6,6 +6,8 @@ var Charts = (function () {
   var GRAY = '#8b949e';
   // Below this total, a share reads as "3 of 7", as in the rest of the page.
   var FEW = 100;
+  // Below this width in pixels, a bar's uses get a line of their own.
+  var NARROW = 500;
   var figures = JSON.parse(document.getElementById('figures').textContent);
 
   function css(name) {
@@ -54,8 +56,11 @@ var Charts = (function () {
     return name === 'other' || name === 'absent' || name === 'unknown' ? GRAY : COLORS[(versions.includes(name) ? versions.indexOf(name) : place) % COLORS.length];
   }
 
+  // Returns the columns that have something to draw. "With tests" needs a line only where it adds to the first line.
   function seriesNames(chart, versions) {
-    var names = chart.columns.slice(1);
+    var names = chart.columns.filter(function (name, at) {
+      return at > 0 && chart.rows.some(function (row) { return row[at] !== null && (name !== 'with tests' || row[at] !== row[1]); });
+    });
     return versions.filter(function (name) { return names.includes(name); })
       .concat(names.filter(function (name) { return !versions.includes(name); }));
   }
@@ -64,37 +69,27 @@ var Charts = (function () {
     return Number.isFinite(value) && !Number.isFinite(values[at - 1]) && !Number.isFinite(values[at + 1]);
   }
 
-  // Returns the heights of one band of a stacked chart. A day without any figure is a gap. A version that is
-  // too small to have a number on some days between two others is drawn thin, since it has not disappeared.
-  function stacked(chart, values) {
-    var first = values.findIndex(Number.isFinite);
-    var last = values.map(Number.isFinite).lastIndexOf(true);
-    return values.map(function (value, at) {
-      if (value !== null || !chart.rows[at].some(Number.isFinite)) { return value; }
-      return at > first && at < last ? Math.floor(figures.minGroup / 2) : 0;
-    });
-  }
-
   function overTime(chart, versions) {
-    var isStack = chart.kind === 'STACK';
+    // A gap in a stack would look like 0. That is true only on an exact page, so a public page draws lines.
+    var isStack = chart.kind === 'STACK' && figures.minGroup <= 1;
+    var percent = ['versions.spread', 'advisories.spread'].includes(chart.id) ? { max: 100, interval: 25 } : {};
+    var rows = chart.rows.slice(Math.max(0, chart.rows.findIndex(function (row) { return row.some(Number.isFinite); })));
     var names = seriesNames(chart, versions);
-    var hasNames = names.length > 1 || chart.id.startsWith('trend:');
+    var hasNames = chart.columns.length > 2 || /^(trend:|versions|advisories)/.test(chart.id);
     return {
       color: hasNames ? names.map(function (name, i) { return color(name, i, versions); }) : [css('--accent')],
       legend: hasNames ? legend() : undefined,
       grid: { left: 0, right: 20, top: hasNames ? 36 : 10, bottom: 4, containLabel: true },
       xAxis: Object.assign(axes(), {
-        type: 'category', boundaryGap: false, data: chart.rows.map(function (row) { return row[0]; }),
+        type: 'category', boundaryGap: false, data: rows.map(function (row) { return row[0]; }),
         axisLabel: { color: css('--soft'), hideOverlap: true, formatter: shortDay, padding: [0, 10] }
       }),
-      yAxis: Object.assign(axes(), { type: 'value', minInterval: 1, splitNumber: 3, axisLabel: { color: css('--soft'), formatter: tick } }),
+      yAxis: Object.assign(axes(), percent, { type: 'value', minInterval: 1, splitNumber: 3, axisLabel: { color: css('--soft'), formatter: tick } }),
       series: names.map(function (name) {
         var column = chart.columns.lastIndexOf(name);
-        var figuresOfDays = chart.rows.map(function (row) { return row[column]; });
-        var values = isStack ? stacked(chart, figuresOfDays) : figuresOfDays;
+        var values = rows.map(function (row) { return isStack && row.some(Number.isFinite) ? row[column] || 0 : row[column]; });
         return {
-          tooltip: { valueFormatter: function (value, at) { return value > 0 && figuresOfDays[at] === null ? 'fewer than ' + figures.minGroup : numbers(value); } },
-          name: name, type: 'line', stack: isStack && chart.rows.length > 1 ? 'all' : undefined,
+          name: name, type: 'line', stack: isStack && rows.length > 1 ? 'all' : undefined,
           areaStyle: isStack ? { opacity: 0.75 } : hasNames ? undefined : { opacity: 0.12 }, data: values,
           // No line leads to a day between two gaps, so it needs a dot.
           showSymbol: values.some(isAlone), showAllSymbol: true,
@@ -131,19 +126,20 @@ var Charts = (function () {
   }
 
   // What stands beside a bar: its share, and for a feature or a version how much there is of it.
-  function amount(chart, row, share) {
-    if (share.percent === null) { return 'fewer than ' + figures.minGroup; }
-    var text = figures.minGroup <= 1 && share.total < FEW ? share.count + ' of ' + share.total
-      : wholePercent(share.percent) + (Number.isFinite(share.atMost) ? ' to ' + share.atMost : '') + '%';
+  function amount(chart, row, share, element) {
+    var isLowerBound = element.dataset.bound === 'lower' && share.percent !== 0 && share.percent !== 100;
+    if (share.percent === null) { return 'fewer than ' + figures.minGroup + (isLowerBound ? ' at a time' : ''); }
+    var text = (isLowerBound ? 'at least ' : '') + (figures.minGroup <= 1 && share.total < FEW ? share.count + ' of ' + share.total
+      : wholePercent(share.percent) + (Number.isFinite(share.atMost) && !isLowerBound ? ' to ' + share.atMost : '') + '%');
     if (chart.kind !== 'SHARES' || row[3] === null) { return text; }
-    return text + ', ' + short(row[3]) + (row[4] === null ? '' : ' to ' + short(row[4])) +
-      (chart.columns[3] === 'sum' ? ' in all' : ' a day');
+    var sum = short(row[3]) + (row[4] === null ? '' : ' to ' + short(row[4]));
+    return text + (chart.columns[3] === 'sum' ? ', ' + sum + ' in all' : (element.offsetWidth < NARROW ? ',\n' : ', ') + 'estimated ' + sum + ' a day');
   }
 
   function bars(chart, versions, element, product) {
     var all = shares(chart, Number(element.dataset.installations), product);
-    var amounts = chart.rows.map(function (row, at) { return amount(chart, row, all[at]); });
-    var longest = Math.max.apply(null, amounts.map(function (text) { return text.length; }));
+    var amounts = chart.rows.map(function (row, at) { return amount(chart, row, all[at], element); });
+    var longest = Math.max.apply(null, amounts.join('\n').split('\n').map(function (text) { return text.length; }));
     return {
       grid: { left: 4, right: 12 + 7.5 * longest, top: 2, bottom: 2, containLabel: true },
       xAxis: { type: 'value', max: chart.kind === 'SHARES' ? 100 : 'dataMax', show: false },
@@ -154,7 +150,7 @@ var Charts = (function () {
       tooltip: Object.assign(tooltip(), { valueFormatter: function (value, at) { return amounts[at]; } }),
       series: [{
         type: 'bar', name: 'share', barMaxWidth: 18,
-        label: { show: true, position: 'right', color: css('--ink'), fontSize: 13, formatter: function (bar) { return amounts[bar.dataIndex]; } },
+        label: { show: true, position: 'right', color: css('--ink'), fontSize: 13, lineHeight: 15, formatter: function (bar) { return amounts[bar.dataIndex]; } },
         data: chart.rows.map(function (row, at) {
           // A range is drawn to its middle, so that it can be compared with the bars that have one number.
           var length = Number.isFinite(all[at].atMost) ? (all[at].percent + all[at].atMost) / 2 : all[at].percent;
@@ -238,7 +234,7 @@ var Charts = (function () {
   function draw(element, chart, product) {
     var isBars = chart.kind === 'BARS' || chart.kind === 'SHARES';
     var versions = /^versions?$|^versions\.spread$| by version$/.test(chart.id) ? product.versions : [];
-    element.style.height = isBars ? 4 + 26 * chart.rows.length + 'px' : chart.kind === 'TABLE' ? 60 + 30 * chart.rows.length + 'px' : 'var(--height)';
+    element.style.height = isBars ? 4 + (chart.kind === 'SHARES' && element.offsetWidth < NARROW ? 34 : 26) * chart.rows.length + 'px' : chart.kind === 'TABLE' ? 60 + 30 * chart.rows.length + 'px' : 'var(--height)';
     echarts.dispose(element);
     var drawing = echarts.init(element, null, { renderer: 'svg' });
     var common = { animation: false, tooltip: tooltip(), aria: { enabled: true }, textStyle: { fontFamily: getComputedStyle(element).fontFamily } };

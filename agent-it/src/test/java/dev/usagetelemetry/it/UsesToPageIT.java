@@ -49,9 +49,9 @@ class UsesToPageIT {
           .containsKeys("deliveries", "protocols.Old", "protocols.Other")
           .doesNotContainKey("removed");
       assertThat(uses.get("deliveries").path("percent").asInt()).isEqualTo(100);
-      // Twenty seconds stand for a day, and a busy machine may not have finished by then.
+      // Twenty seconds are not scaled to a day, and a busy machine may not have finished by then.
       var perDay = uses.get("deliveries").path("perDay").asLong();
-      assertThat(perDay).isBetween(10_000_000L, 1_000_000L * 86_400 / 20);
+      assertThat(perDay).isBetween(2_000L, 1_000_000L);
       assertThat(uses.get("protocols.Other").path("perDay").asLong())
           .isCloseTo(perDay / 2, withPercentage(5));
     }

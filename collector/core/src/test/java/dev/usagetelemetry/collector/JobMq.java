@@ -88,8 +88,7 @@ public final class JobMq {
   }
 
   public ResultTable ask(String sql, int minGroup) throws Exception {
-    var maker =
-        new FiguresMaker(data, products, new PublicationPolicy(new Threshold(minGroup), null));
+    var maker = new FiguresMaker(data, products, Policies.of(new Threshold(minGroup)));
     var query =
         new Query(
             data.scratch(), products, days -> maker.make(days, TODAY), new Threshold(minGroup));

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.ExpectedWarnings;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.RefusedRequest;
 import dev.usagetelemetry.collector.intake.UnknownFields;
@@ -124,7 +124,7 @@ class DeleteCommandTest {
   void a_version_also_leaves_summaries_and_what_crashes_have_left() throws Exception {
     // As a running collector does, which keeps summaries.
     var data = DataFolder.in(folder);
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
+    var maker = new FiguresMaker(data, products, Policies.of(new Threshold(1)));
     new Archive(data, products).read(today, null, files -> maker.make(files, today));
     assertThat(FolderText.of(folder.resolve(".summaries"))).contains("9.9.9");
     Files.createFile(Files.createDirectory(folder.resolve(".scratch/process-1")).resolve("lock"));

@@ -6,6 +6,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.Knowledge;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,16 @@ class GrafanaDashboardTest {
 
   @Test
   void every_metric_of_the_dashboard_exists() {
-    var none = new Figures(LocalDate.parse("2026-12-23"), new Threshold(20), null, List.of(), null);
+    var none =
+        new Figures(
+            LocalDate.parse("2026-12-23"),
+            new Threshold(20),
+            null,
+            List.of(),
+            null,
+            List.of(),
+            null,
+            Knowledge.NONE);
     var declared = FigureMetrics.text(none);
     var used = METRIC.matcher(dashboard).results().map(MatchResult::group).distinct().toList();
     assertThat(used).hasSizeGreaterThan(4);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.export.FigureMetrics;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.query.ReadyQuery;
@@ -51,7 +51,7 @@ class DeprecatedFeaturesTest {
                         node < 45 ? "Debian" : "Ubuntu",
                         node < 143 ? ",'configuration':{'webSocketTls':" + (node < 7) + "}" : "")));
 
-    var figures = product.figures(new PublicationPolicy(new Threshold(20), null), JobMq.TODAY);
+    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
 
     var page = Page.html(figures);
     var part =
@@ -101,8 +101,7 @@ class DeprecatedFeaturesTest {
     product.store(changed.minusDays(1), messages(4, node -> "'logins':{'Stomp':" + node / 3 + "}"));
     product.store(changed.plusDays(4), messages(4, node -> "'logins':{},'backups':0"));
 
-    var figures =
-        product.figures(new PublicationPolicy(new Threshold(1), null), changed.plusDays(5));
+    var figures = product.figures(Policies.of(new Threshold(1)), changed.plusDays(5));
 
     assertThat(figures.products().get(0).deprecations())
         .extracting(
@@ -121,7 +120,7 @@ class DeprecatedFeaturesTest {
     var today = LocalDate.of(2026, 12, 6);
     var truth = Truth.ofStoredFleet(product, hasIds ? 6_000 : 3_000, today.minusDays(7), today);
 
-    var figures = product.figures(new PublicationPolicy(new Threshold(20), null), today);
+    var figures = product.figures(Policies.of(new Threshold(20)), today);
 
     var features =
         figures.products().get(0).deprecations().stream()

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.schema.Products;
@@ -90,7 +90,7 @@ class ExposureTest {
             file,
             Products.with(BundledSchemas.read(), List.of(JobMq.SCHEMA)),
             warning -> {});
-    var policy = new PublicationPolicy(new Threshold(minGroup), null).with(advisories);
+    var policy = Policies.withAdvisories(Policies.of(new Threshold(minGroup)), advisories);
     return product.figures(policy, JobMq.TODAY).products().get(0);
   }
 

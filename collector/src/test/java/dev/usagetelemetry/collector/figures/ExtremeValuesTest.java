@@ -4,11 +4,11 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
@@ -105,7 +105,7 @@ class ExtremeValuesTest {
   }
 
   private static List<ProductFigures> shown(DataFolder data, Products products) throws Exception {
-    var maker = new FiguresMaker(data, products, new PublicationPolicy(new Threshold(1), null));
+    var maker = new FiguresMaker(data, products, Policies.of(new Threshold(1)));
     return new Archive(data, products).read(DAY, null, files -> maker.make(files, DAY)).products();
   }
 

@@ -4,10 +4,10 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Headline;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.page.Page;
@@ -108,7 +108,7 @@ class InventoryTest {
 
   private static Figures figures(int minGroup) throws Exception {
     var list = List.of(Files.writeString(folder.resolve("versions.csv"), LIST));
-    var policy = PublicationPolicy.of(new Threshold(minGroup), list, BUILT_IN, List.of(), false);
+    var policy = Policies.of(new Threshold(minGroup), list, BUILT_IN, List.of(), false);
     var maker = new FiguresMaker(data, BUILT_IN, policy);
     return new Archive(data, BUILT_IN).read(TODAY, null, files -> maker.make(files, TODAY));
   }

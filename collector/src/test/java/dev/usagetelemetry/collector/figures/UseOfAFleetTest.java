@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
 import dev.usagetelemetry.collector.JobMq;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -43,12 +43,7 @@ class UseOfAFleetTest {
             Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
     var truth = Truth.ofStoredFleet(product, 3_000, TODAY.minusDays(10), TODAY);
 
-    var uses =
-        product
-            .figures(new PublicationPolicy(new Threshold(1), null), TODAY)
-            .products()
-            .get(0)
-            .uses();
+    var uses = product.figures(Policies.of(new Threshold(1)), TODAY).products().get(0).uses();
 
     assertThat(uses)
         .extracting(Use::field)

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.cli.document.MessageSchema;
 import dev.usagetelemetry.cli.document.SchemaHistory;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.page.Publication;
@@ -161,8 +161,7 @@ final class Depot {
   /** Writes the page after a day, and returns its folder. */
   Path publishAfter(int day, int minGroup) throws Exception {
     var today = FIRST_DAY.plusDays(day + 1);
-    var maker =
-        new FiguresMaker(data, products, new PublicationPolicy(new Threshold(minGroup), null));
+    var maker = new FiguresMaker(data, products, Policies.of(new Threshold(minGroup)));
     var figures = new Archive(data, products).read(today, null, files -> maker.make(files, today));
     Publication.write(figures, products, folder.resolve("page"));
     return folder.resolve("page");

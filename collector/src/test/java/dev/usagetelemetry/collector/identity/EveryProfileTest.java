@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.RefusedRequest;
 import dev.usagetelemetry.collector.intake.UnknownFields;
@@ -67,7 +67,7 @@ class EveryProfileTest {
       }
       store.begin(DAY.plusDays(1));
     }
-    var maker = new FiguresMaker(data, BUILT_IN, new PublicationPolicy(new Threshold(1), null));
+    var maker = new FiguresMaker(data, BUILT_IN, Policies.of(new Threshold(1)));
     var sql =
         """
         SELECT product, any_value(p.nodes), any_value(number), any_value(coalesce(at_most, number)),

@@ -4,9 +4,9 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.store.Archive;
@@ -60,7 +60,7 @@ class SeveralLeadersTest {
     try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       store.store(TODAY.minusDays(1), messages);
     }
-    var maker = new FiguresMaker(data, BUILT_IN, new PublicationPolicy(new Threshold(20), null));
+    var maker = new FiguresMaker(data, BUILT_IN, Policies.of(new Threshold(20)));
     return new Archive(data, BUILT_IN).read(TODAY, null, files -> maker.make(files, TODAY));
   }
 }

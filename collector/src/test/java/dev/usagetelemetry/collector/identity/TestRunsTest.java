@@ -4,8 +4,8 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.store.Archive;
@@ -71,7 +71,7 @@ class TestRunsTest {
         new FiguresMaker(
             data,
             products,
-            PublicationPolicy.of(new Threshold(2), List.of(list), products, List.of(), false));
+            Policies.of(new Threshold(2), List.of(list), products, List.of(), false));
     var figures = new Archive(data, products).read(TODAY, null, files -> maker.make(files, TODAY));
 
     assertThat(figures.products().get(0).headlines())

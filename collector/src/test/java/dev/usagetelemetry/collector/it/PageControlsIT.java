@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.schema.Products;
@@ -121,7 +121,7 @@ class PageControlsIT {
             warning -> {});
     var figures =
         product.figures(
-            new PublicationPolicy(new Threshold(minGroup), null).with(advisories), JobMq.TODAY);
+            Policies.withAdvisories(Policies.of(new Threshold(minGroup)), advisories), JobMq.TODAY);
     return Files.writeString(folder.resolve("index.html"), Page.html(figures)).toUri().toString();
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Knowledge;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Headline;
@@ -144,7 +145,17 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   @Test
   void the_manual_has_the_policy_under_which_the_browser_runs_the_page() throws Exception {
-    var page = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(), null));
+    var page =
+        Page.html(
+            new Figures(
+                DAY,
+                new Threshold(MIN_GROUP),
+                null,
+                List.of(),
+                null,
+                List.of(),
+                null,
+                Knowledge.NONE));
     var policy = page.replaceFirst("(?s).*?\"Content-Security-Policy\" content=\"(.*?)\".*", "$1");
 
     assertThat(Path.of("docs/reference.md"))
@@ -154,7 +165,17 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   @Test
   void a_page_without_enough_installations_says_so() throws Exception {
-    assertThat(Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(), null)))
+    assertThat(
+            Page.html(
+                new Figures(
+                    DAY,
+                    new Threshold(MIN_GROUP),
+                    null,
+                    List.of(),
+                    null,
+                    List.of(),
+                    null,
+                    Knowledge.NONE)))
         .contains("Too few installations to publish");
   }
 
@@ -240,6 +261,58 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   }
 
   @Test
+  void a_hidden_day_is_a_gap_and_the_legend_names_only_what_is_drawn() throws Exception {
+    var rows =
+        List.of(
+            Row.named("2026-11-26").with(figure(40)).with(figure(21)).with(null),
+            Row.named("2026-11-27").with(figure(40)).with(null).with(null));
+    var chart =
+        new Chart("versions", "", "", Kind.STACK, List.of("day", "1.0", "2.0", "3.0"), rows);
+
+    assertThat(drawn(chart, "option.series.map(line => [line.name, line.data, !!line.stack])"))
+        .isEqualTo("[[\"1.0\",[40,40],false],[\"2.0\",[21,null],false]]");
+  }
+
+  @Test
+  void an_axis_of_percent_ends_at_100() throws Exception {
+    var rows = List.of(Row.named("1").with(figure(97)));
+    var chart = new Chart("versions.spread", "", "", Kind.CURVE, List.of("days", "1.0"), rows);
+
+    assertThat(drawn(chart, "[...element.querySelectorAll('text')].map(text => text.textContent)"))
+        .contains("\"100\"")
+        .doesNotContain("120");
+  }
+
+  @Test
+  void uses_a_day_are_called_estimated_beside_their_bar() throws Exception {
+    var rows = List.of(bar("Mail", 30, 60).with(figure(500)).with(null));
+    var columns = List.of("feature", "nodes", "percent", "uses a day", "at most");
+
+    assertThat(
+            drawn(
+                new Chart(Chart.FEATURES, "", "", Kind.SHARES, columns, rows),
+                "element.textContent"))
+        .contains("estimated 500 a day");
+  }
+
+  /** Draws a chart, and returns the JSON of an expression about its element or its option. */
+  private String drawn(Chart chart, String expression) throws Exception {
+    var script =
+        """
+        <script>
+        location.hash = '#kafka/all';
+        dispatchEvent(new Event('hashchange'));
+        var element = document.querySelector('.drawing');
+        var option = echarts.getInstanceByDom(element).getOption();
+        document.title = JSON.stringify(%s);
+        </script>
+        """
+            .formatted(expression);
+    var dom = dom(product("Kafka", List.of(), List.of(), chart), script);
+    return between(dom, "<title>", "</title>").substring("<title>".length());
+  }
+
+  @Test
   void a_word_without_a_space_cannot_widen_the_page() throws Exception {
     var word = "word".repeat(50);
     var chart = new Chart("a", word, word, Kind.BARS, COLUMNS, List.of(bar(word, 30, 30)));
@@ -275,7 +348,17 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   /** The page of one product, after a script at its end has run. */
   private String dom(ProductFigures product, String script) throws Exception {
-    var html = Page.html(new Figures(DAY, new Threshold(MIN_GROUP), null, List.of(product), null));
+    var html =
+        Page.html(
+            new Figures(
+                DAY,
+                new Threshold(MIN_GROUP),
+                null,
+                List.of(product),
+                null,
+                List.of(),
+                null,
+                Knowledge.NONE));
     var page = temporary.resolve("page.html");
     // The library that draws the charts has a "</body>" of its own.
     Files.writeString(page, html.replace("</body>\n</html>", script + "</body></html>"));

@@ -4,8 +4,8 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.intake.MessageReader;
@@ -119,8 +119,7 @@ class ScaleBenchmark {
   private static double page(String what, Archive archive, DataFolder data, int minGroup)
       throws Exception {
     var today = LocalDate.now(ZoneOffset.UTC);
-    var maker =
-        new FiguresMaker(data, BUILT_IN, new PublicationPolicy(new Threshold(minGroup), null));
+    var maker = new FiguresMaker(data, BUILT_IN, Policies.of(new Threshold(minGroup)));
     var before = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     var unused = archive.read(today, minGroup == 1, null, files -> maker.make(files, today));
     var seconds =

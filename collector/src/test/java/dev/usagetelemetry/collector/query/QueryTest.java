@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.fleet.Truth;
@@ -150,8 +150,7 @@ class QueryTest {
     try (var store = DayFiles.withoutExpiry(unpacked, BUILT_IN)) {
       store.store(LAST, List.of(new StoredMessage("kafka", new UUID(0, 1), "{}")));
     }
-    var maker =
-        new FiguresMaker(unpacked, BUILT_IN, new PublicationPolicy(new Threshold(20), null));
+    var maker = new FiguresMaker(unpacked, BUILT_IN, Policies.of(new Threshold(20)));
     var query =
         new Query(unpacked.scratch(), BUILT_IN, days -> maker.make(days, TODAY), new Threshold(20));
     var sql = "FROM read_parquet(current_setting('temp_directory') || '%s')".formatted(files);
@@ -178,13 +177,11 @@ class QueryTest {
   }
 
   private static Figures figures(int minGroup) throws Exception {
-    var policy =
-        new PublicationPolicy(
-            new Threshold(minGroup), null, List.of("configuration.insecure"), false);
+    var policy = Policies.of(new Threshold(minGroup), List.of("configuration.insecure"), false);
     var record = Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=4.2.0");
     var file = Files.writeString(folder.resolve("osv.json"), record);
     var advisories = Osv.read("kafka", file, BUILT_IN, warning -> {});
-    var maker = new FiguresMaker(data, BUILT_IN, policy.with(advisories));
+    var maker = new FiguresMaker(data, BUILT_IN, Policies.withAdvisories(policy, advisories));
     return new Archive(data, BUILT_IN).read(TODAY, null, files -> maker.make(files, TODAY));
   }
 

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.alert;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
@@ -115,27 +116,19 @@ public record Rule(Kind kind, int percent) {
   private void fallen(ProductFigures product, Chart chart, Threshold threshold, List<String> to) {
     var points = Point.of(chart);
     var before = product.day().minusDays(WEEK);
+    var today =
+        points.stream()
+            .filter(point -> point.since().equals(product.day()))
+            .collect(toMap(Point::series, Point::figure));
+    // A version may have no number today, so assume the larger of two bounds: one less than the
+    // minimum group size, and the nodes outside the shown versions. The latter is doubled if the
+    // group "other" is hidden, because one shown number may then be approximate.
+    var factor = today.remove(Grouping.OTHER) == null ? 2 : 1;
+    var named = threshold.total(List.copyOf(today.values())).number().doubleValue();
+    var other = factor * (requireNonNull(product.nodes()).number().doubleValue() - named);
     for (var then : points) {
       if (then.since().equals(before) && !then.series().equals(Grouping.OTHER)) {
-        var now =
-            points.stream()
-                .filter(point -> point.since().equals(product.day()))
-                .filter(point -> point.series().equals(then.series()))
-                .map(Point::figure)
-                .findFirst()
-                .orElse(null);
-        // A version with too few installations has no number today, so assume the larger of two
-        // bounds: one less than the minimum group size, and the nodes outside the shown versions.
-        // The latter is doubled if the group "other" is hidden, because one shown number is then
-        // approximate.
-        var today = points.stream().filter(point -> point.since().equals(product.day())).toList();
-        var named = today.stream().filter(point -> !point.series().equals(Grouping.OTHER)).toList();
-        var other =
-            (requireNonNull(product.nodes()).number().doubleValue()
-                    - named.stream()
-                        .mapToDouble(point -> point.figure().number().doubleValue())
-                        .sum())
-                * (named.size() == today.size() ? 2 : 1);
+        var now = today.get(then.series());
         var atMost =
             now == null ? Math.max(threshold.minGroup() - 1, other) : now.number().doubleValue();
         if (hasFallen(then.figure().number().doubleValue(), atMost)) {

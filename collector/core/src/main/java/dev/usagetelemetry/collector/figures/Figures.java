@@ -44,14 +44,6 @@ public record Figures(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Note> notes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Services services,
     @JsonIgnore Knowledge knowledge) {
-  public Figures(
-      LocalDate made,
-      Threshold threshold,
-      @Nullable Chart fleet,
-      List<ProductFigures> products,
-      @Nullable Inventory inventory) {
-    this(made, threshold, fleet, products, inventory, List.of(), null, Knowledge.NONE);
-  }
 
   public Figures withProducts(List<ProductFigures> others) {
     return new Figures(made, threshold, fleet, others, inventory, notes, services, knowledge);

@@ -5,7 +5,6 @@ import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A share as text, with its unit: "12% of installations", "3 of 7 installations", or "fewer than 20
@@ -52,11 +51,22 @@ record Amount(String number, String unit) {
         var noun = share.total().isOne() ? singular(unit) : unit;
         return new Amount(share.count() + " of " + share.total(), noun);
       }
-      return new Amount(share.percent() + range(share.percentAtMost()) + "%", "of " + unit);
+      var range = share.percentAtMost() == null ? "" : " to " + share.percentAtMost();
+      return new Amount(share.percent() + range + "%", "of " + unit);
     }
 
-    private static String range(@Nullable Figure atMost) {
-      return atMost == null ? "" : " to " + atMost;
+    /** Formats a share that may lack some members, and so has no upper end. */
+    Amount atLeast(Proportion share, String among) {
+      var open =
+          new Proportion(share.count(), share.percent(), null, share.fewerThan(), share.total());
+      var seen = of(open, among);
+      if (!share.isSomebody()
+          || (share.total().equals(share.count()) && share.percentAtMost() == null)) {
+        return seen;
+      }
+      return share.count() == null
+          ? new Amount(seen.number, seen.unit + " at a time")
+          : new Amount("at least " + seen.number, seen.unit);
     }
   }
 

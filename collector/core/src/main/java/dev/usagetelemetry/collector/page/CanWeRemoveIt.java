@@ -4,10 +4,12 @@ import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
 import dev.usagetelemetry.collector.figures.installations.Counted;
+import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.suppression.Figure;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +58,7 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     boolean isLowerBound() {
-      return window.bound() == DeprecatedFeature.Bound.LOWER;
+      return window.bound() == Bound.LOWER;
     }
 
     String users() {
@@ -117,13 +119,18 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
 
     private Amount amount(Week week) {
       var survey = week.survey();
-      return survey == null ? new Amount("unknown", "") : format.of(survey.yes(), feature.among());
+      if (survey == null) {
+        return new Amount("unknown", "");
+      }
+      return mayLackUsers(week) || lacksIds()
+          ? format.atLeast(survey.yes(), feature.among())
+          : format.of(survey.yes(), feature.among());
     }
 
     String number() {
       var unit = format.unit(feature.among());
       return switch (verdict()) {
-        case IN_USE -> (isLowerBound() ? "at least " : "") + amount();
+        case IN_USE -> amount().toString();
         case USED_EARLIER -> "last " + lastUse();
         case NO_USE_SEEN -> amountOfNobody(unit);
         case UNKNOWN ->
@@ -141,13 +148,11 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     /**
-     * Returns whether the week's number of users is shown as "at least". If most servers have no id
-     * that survives a restart, users of different days cannot be added up.
+     * Returns whether users of different days cannot be added up, because most servers have no id
+     * that survives a restart.
      */
-    private boolean isLowerBound() {
-      return format.counted() == Counted.STARTS
-          && periods().get(0).isLowerBound()
-          && lately().users() != null;
+    private boolean lacksIds() {
+      return format.counted() == Counted.STARTS && periods().get(0).isLowerBound();
     }
 
     /**
@@ -251,10 +256,9 @@ record CanWeRemoveIt(List<DeprecatedFeature> features, Amount.Format format, Pag
     }
 
     private String words(Week week, Week level) {
-      if (mayLackUsers(week) && week.users() != null) {
-        return "at least " + amount(week);
-      }
-      return amount(level).equals(amount(week)) || format.threshold().hidesNothing()
+      return mayLackUsers(week)
+              || Objects.equals(level.percent(), week.percent())
+              || format.threshold().hidesNothing()
           ? amount(week).toString()
           : "about the same as in the week after";
     }

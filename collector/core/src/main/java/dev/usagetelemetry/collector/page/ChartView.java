@@ -1,9 +1,13 @@
 package dev.usagetelemetry.collector.page;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Point;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.List;
 import java.util.Objects;
@@ -16,13 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param tally the field that counts by name, if the chart shows such a field
  * @param overTime the chart of that field's uses per day
  * @param base what the bars are shares of; null for other charts, and outside a product's section
+ * @param isDrawn false if a sentence replaces the chart, because too much of it is hidden
+ * @param isLowerBound whether the bars read "at least"
  */
 record ChartView(
     Chart chart,
     @Nullable Tally tally,
     @Nullable ChartView overTime,
     @Nullable Base base,
-    List<String> notes) {
+    List<String> notes,
+    boolean isDrawn,
+    boolean isLowerBound) {
 
   /** A line chart with fewer points than this does not need the page's whole width. */
   private static final int MIN_POINTS_FOR_FULL_WIDTH = 14;
@@ -34,6 +42,9 @@ record ChartView(
    */
   private static final int GROUPS_FOR_ROUNDING = 10;
 
+  /** A chart with points on this many days is drawn, even if its lines have long since ended. */
+  private static final int ENOUGH_POINTS = 30;
+
   record Line(List<String> cells) {}
 
   /**
@@ -44,21 +55,50 @@ record ChartView(
   record Base(String unit, @Nullable Figure installations) {}
 
   static ChartView of(Chart chart) {
-    return new ChartView(chart, null, null, null, List.of());
+    return new ChartView(chart, null, null, null, List.of(), true, false);
   }
 
   static ChartView of(Chart chart, Section section) {
     var product = section.product();
     var tally =
         product.tallies().stream().filter(each -> each.chart().equals(chart.id())).findFirst();
-    var overTime =
-        tally.flatMap(each -> product.chart(UseCharts.USES + each.field())).map(ChartView::of);
+    var overTime = tally.flatMap(each -> product.chart(UseCharts.USES + each.field()));
+    var isNested = PageCharts.tallyOverTime(chart, product).isPresent();
     return new ChartView(
         chart,
         tally.orElse(null),
-        overTime.orElse(null),
+        overTime.map(lines -> of(lines, section)).orElse(null),
         base(chart, section),
-        section.pageNotes().beside(chart));
+        isNested ? List.of() : section.pageNotes().beside(chart),
+        section.format().threshold().hidesNothing() || showsEnough(chart, section),
+        chart.hasUses() && product.uses().stream().anyMatch(use -> use.bound() == Bound.LOWER));
+  }
+
+  /** Returns false if a chart would show only "other", or mostly gaps. */
+  private static boolean showsEnough(Chart chart, Section section) {
+    var rows = chart.rows();
+    if (hasBars(chart)) {
+      return chart.kind() == Chart.Kind.SHARES
+          || rows.stream().anyMatch(row -> !row.name().equals(Grouping.OTHER));
+    }
+    var drawn = rows.stream().filter(row -> hasNamedPoint(chart, row)).count();
+    // The days before a field existed, and those without messages, do not count as gaps.
+    var sinceFirst = rows.stream().dropWhile(row -> !row.hasFigure()).count();
+    var reported = section.product().chart("nodes").map(Point::of).orElse(List.of()).size();
+    return drawn > 0 && (2 * drawn >= Math.min(sinceFirst, reported) || drawn >= ENOUGH_POINTS);
+  }
+
+  private static boolean hasBars(Chart chart) {
+    return chart.kind() == Chart.Kind.BARS || chart.kind() == Chart.Kind.SHARES;
+  }
+
+  private static boolean hasNamedPoint(Chart chart, Row row) {
+    return IntStream.range(1, chart.columns().size())
+        .anyMatch(at -> row.figure(at) != null && !chart.columns().get(at).equals(Grouping.OTHER));
+  }
+
+  boolean isOfVersions() {
+    return chart.id().equals("version") || chart.kind() == Chart.Kind.STACK;
   }
 
   private static @Nullable Base base(Chart chart, Section section) {
@@ -68,9 +108,7 @@ record ChartView(
         && hasInstallations(chart, total, section.format().threshold())) {
       return new Base("installations", total);
     }
-    return chart.kind() == Chart.Kind.BARS || chart.kind() == Chart.Kind.SHARES
-        ? new Base(section.format().unit(chart.columns().get(1)), null)
-        : null;
+    return hasBars(chart) ? new Base(section.format().unit(chart.columns().get(1)), null) : null;
   }
 
   /**
@@ -110,8 +148,9 @@ record ChartView(
     if (tally != null || chart.hasUses()) {
       return "tally";
     }
-    var isBars = chart.kind() == Chart.Kind.BARS || chart.kind() == Chart.Kind.SHARES;
-    return isBars || chart.rows().size() < MIN_POINTS_FOR_FULL_WIDTH ? "narrow" : "wide";
+    return hasBars(chart) || !isDrawn || chart.rows().size() < MIN_POINTS_FOR_FULL_WIDTH
+        ? "narrow"
+        : "wide";
   }
 
   /**

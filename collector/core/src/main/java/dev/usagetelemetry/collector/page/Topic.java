@@ -31,7 +31,7 @@ record Topic(String name, List<ChartView> charts) {
           FixSpread.CHART);
 
   private static final String JAVA = "environment.javaVersion";
-  private static final String USE = "Use";
+  private static final String USE = "How often features are used";
   private static final String MORE = "More";
 
   static String versionsOf(ProductFigures product) {
@@ -75,8 +75,7 @@ record Topic(String name, List<ChartView> charts) {
     } else if (OVER_TIME.contains(chart.id()) || chart.id().startsWith(UseCharts.SUM)) {
       return "Over time";
     } else if (chart.id().startsWith(UseCharts.USES)
-        || (product.uses().stream().anyMatch(use -> use.field().equals(chart.id()))
-            && !chart.id().contains("."))) {
+        || product.uses().stream().anyMatch(use -> use.field().equals(chart.id()))) {
       return USE;
     }
     var section = chart.id().split("\\.", 2);

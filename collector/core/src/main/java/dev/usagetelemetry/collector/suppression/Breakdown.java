@@ -1,13 +1,13 @@
 package dev.usagetelemetry.collector.suppression;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +19,10 @@ public final class Breakdown {
   private final Grouping groups;
   private final Map<String, Rounded> shown;
   private final @Nullable String blurred;
+
+  /** The groups that have enough installations, which may include "other". */
+  private final List<Cell> cells;
+
   private final long total;
 
   Breakdown(
@@ -31,6 +35,9 @@ public final class Breakdown {
     this.groups = groups;
     this.shown = shown;
     this.blurred = blurred;
+    var all =
+        Stream.concat(groups.large.stream(), Stream.of(new Cell(Grouping.OTHER, groups.other)));
+    this.cells = all.filter(cell -> cell.members().isEnough(rounder.minGroup())).toList();
     this.total = total;
   }
 
@@ -44,7 +51,8 @@ public final class Breakdown {
 
   /**
    * Returns the label of the large group, if any, whose count was made approximate so that the
-   * hidden group "other" cannot be computed from the total.
+   * hidden group "other" cannot be computed from the total. In a chart over time, that group may
+   * have no number.
    */
   public Optional<String> blurred() {
     return Optional.ofNullable(blurred);
@@ -117,28 +125,27 @@ public final class Breakdown {
   }
 
   /**
-   * Returns this day's input for a line chart: for each label with a published number, the nodes
-   * inside and outside that group.
+   * Returns this day's input for a line chart: for each group that may be drawn, the nodes inside
+   * and outside that group.
    */
   public Map<String, Trend.Day> points() {
-    var members = new HashMap<>(Map.of(Grouping.OTHER, groups.other));
-    groups.large.forEach(cell -> members.put(cell.label(), cell.members()));
+    var minGroup = rounder.minGroup();
     var points = new HashMap<String, Trend.Day>();
-    shown.forEach(
-        (label, count) -> {
-          var others = new HashMap<>(members);
-          var own = requireNonNullElse(others.remove(label), Headcount.NONE);
-          // A line chart's own rounding cannot hide a few installations that have many nodes. So if
-          // "other" has many nodes, the line starts from the bar chart's published count.
-          if (shown.size() > 1 && groups.other.count() >= rounder.minGroup()) {
-            own = new Headcount(count.shown(), own.installations(), own.shares());
-          }
-          var rest = Headcount.sum(others.values());
-          points.put(
-              label,
-              new Trend.Day(
-                  own, new Headcount(total - own.count(), rest.installations(), rest.shares())));
-        });
+    for (var cell : cells) {
+      var own = cell.members();
+      var others = groups.large.stream().filter(each -> !each.equals(cell)).map(Cell::members);
+      var unnamed = cell.label().equals(Grouping.OTHER) ? Headcount.NONE : groups.other;
+      var rest = others.reduce(unnamed, Headcount::plus);
+      // If there is only one line, Trend itself hides the rest.
+      if (!cell.label().equals(blurred) || cells.size() == 1 || unnamed.count() < minGroup) {
+        points.put(cell.label(), new Trend.Day(own, rest, 0));
+      } else if (shown.containsKey(cell.label())) {
+        // The hidden group has one to two times minGroup nodes, which rounding cannot hide. So the
+        // line starts from the sum of both groups, less the middle of that range.
+        var moved = unnamed.count() - 3L * minGroup / 2;
+        points.put(cell.label(), new Trend.Day(own.plus(moved), rest.plus(-moved), minGroup / 2));
+      }
+    }
     return points;
   }
 
@@ -156,9 +163,9 @@ public final class Breakdown {
     var whole = 0L;
     var some = Headcount.NONE;
     var others = Headcount.NONE;
-    for (var label : shown.keySet()) {
-      var inside = in(label, with);
-      var outside = in(label, without);
+    for (var cell : cells) {
+      var inside = in(cell.label(), with);
+      var outside = in(cell.label(), without);
       if (outside.count() == 0) {
         whole += inside.count();
       } else if (inside.count() > 0) {
@@ -166,7 +173,7 @@ public final class Breakdown {
         others = others.plus(outside);
       }
     }
-    if (shown.isEmpty() || (whole == 0 && some.isSmall(rounder.minGroup()))) {
+    if (cells.isEmpty() || (whole == 0 && some.isSmall(rounder.minGroup()))) {
       return null;
     }
     var part = rounder.part(some, others, Rounded.exact(some.count() + others.count()));

@@ -23,6 +23,9 @@ public record Division(String id, String title, String about, List<Group> groups
    */
   public static final String UNKNOWN = "unknown";
 
+  /** The labels that are no value of a field. */
+  public static final Set<String> UNNAMED = Set.of(ABSENT, UNKNOWN, Grouping.OTHER);
+
   /**
    * The label of a boolean field's value true. It is published in figures.json, as is {@link #NO},
    * so neither may change.
@@ -97,11 +100,7 @@ public record Division(String id, String title, String about, List<Group> groups
    * Returns whether any bar shows a real value, rather than only "absent", "unknown" or "other".
    */
   public boolean isInformative() {
-    return groups.stream()
-        .map(Group::value)
-        .anyMatch(
-            label ->
-                !label.equals(ABSENT) && !label.equals(UNKNOWN) && !label.equals(Grouping.OTHER));
+    return groups.stream().anyMatch(group -> !UNNAMED.contains(group.value()));
   }
 
   public Set<String> columns() {

@@ -259,7 +259,7 @@ public final class Divisions {
         shown.put(
             cell.label(),
             rest.isSmall(minGroup)
-                ? rounder.blur(cell.members(), rest, rest.count(), 1)
+                ? rounder.blurBar(cell.members(), rest)
                 : Rounded.exact(cell.nodes()));
       }
     }

@@ -65,7 +65,7 @@ public final class Grouping {
     var breakdowns = new LinkedHashMap<K, Breakdown>();
     String blurred = null;
     for (var day : groupings.entrySet()) {
-      var breakdown = day.getValue().breakdown(rounder, mostHidden, 0, blurred);
+      var breakdown = day.getValue().breakdown(rounder, mostHidden, blurred);
       blurred = breakdown.blurred().orElse(blurred);
       breakdowns.put(day.getKey(), breakdown);
     }
@@ -79,21 +79,25 @@ public final class Grouping {
    *     preferred if that is needed again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
-    return breakdown(rounder, hidden(rounder), 1, blurredBefore);
+    return breakdown(rounder, 0, blurredBefore);
   }
 
   private long hidden(Rounder rounder) {
     return !large.isEmpty() && other.isSmall(rounder.minGroup()) ? other.count() : 0;
   }
 
-  private Breakdown breakdown(
-      Rounder rounder, long mostHidden, long leastHidden, @Nullable String blurredBefore) {
+  /**
+   * Returns the publishable counts for a bar chart, or for one day of a chart over time.
+   *
+   * @param mostHidden the most nodes that a chart over time hides on any day; 0 for a bar chart
+   */
+  private Breakdown breakdown(Rounder rounder, long mostHidden, @Nullable String blurredBefore) {
     var shown = new LinkedHashMap<String, Rounded>();
     large.forEach(cell -> shown.put(cell.label(), Rounded.exact(cell.nodes())));
     Cell blurred = null;
     if (other.isEnough(rounder.minGroup())) {
       shown.put(OTHER, Rounded.exact(other.count()));
-    } else if (mostHidden > 0 && !large.isEmpty()) {
+    } else if ((mostHidden > 0 || other.count() > 0) && !large.isEmpty()) {
       // The smallest named group is chosen for an approximate count, unless the previous day's
       // choice is about as small. If two groups took turns, each change would reveal the size of
       // the hidden group.
@@ -104,9 +108,15 @@ public final class Grouping {
               .filter(cell -> cell.nodes() - smallest.nodes() <= rounder.step(cell.members()))
               .findAny()
               .orElse(smallest);
-      shown.put(blurred.label(), rounder.blur(blurred.members(), other, mostHidden, leastHidden));
+      var count =
+          mostHidden > 0
+              ? rounder.blurPoint(blurred.members(), other, mostHidden).orElse(null)
+              : rounder.blurBar(blurred.members(), other);
+      // A null count removes the group's number, which leaves a gap in its line.
+      shown.compute(blurred.label(), (label, exact) -> count);
     }
-    var total = shown.isEmpty() ? 0 : other.count() + large.stream().mapToLong(Cell::nodes).sum();
+    var isEmpty = large.isEmpty() && shown.isEmpty();
+    var total = isEmpty ? 0 : other.count() + large.stream().mapToLong(Cell::nodes).sum();
     return new Breakdown(rounder, this, shown, blurred == null ? null : blurred.label(), total);
   }
 }

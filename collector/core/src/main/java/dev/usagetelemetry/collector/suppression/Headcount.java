@@ -92,6 +92,11 @@ public record Headcount(long count, double installations, double shares) {
         count + other.count, Math.max(installations, other.installations), shares + other.shares);
   }
 
+  /** Returns the same installations with more nodes. */
+  Headcount plus(long nodes) {
+    return new Headcount(count + nodes, installations, shares);
+  }
+
   /**
    * Returns this group without a subset of its nodes. The lower bound {@code installations} cannot
    * be subtracted, and becomes 0.

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
+import java.util.Optional;
+
 /** Rounds counts whose total a reader knows, so that no small group can be found by subtraction. */
 record Rounder(int minGroup) {
 
@@ -65,19 +67,14 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns an approximate node count for a large group, so that a hidden group cannot be computed
-   * from the total. It is the sum of both groups, minus about half the nodes of a smallest
+   * Returns an approximate node count for a large group's bar, so that a hidden group cannot be
+   * computed from the total. It is the sum of both groups, minus about half the nodes of a smallest
    * publishable group. For a far larger hidden group, the deduction grows by factors of four, or
    * the result would be far too high.
-   *
-   * @param mostHidden the most nodes that the chart hides on any day, so that the usual deduction
-   *     is the same on all days
-   * @param leastHidden the fewest hidden nodes that a reader must assume: 1 in a bar chart, and 0
-   *     in a chart over time, which is also approximate on days that hide nobody
    */
-  Rounded blur(Headcount large, Headcount hidden, long mostHidden, long leastHidden) {
+  Rounded blurBar(Headcount large, Headcount hidden) {
     var both = large.plus(hidden);
-    var usual = mostHidden < minGroup ? minGroup : step(both);
+    var usual = hidden.count() < minGroup ? minGroup : step(both);
     var limit = hidden.count() < usual ? usual : 2 * usual;
     while (hidden.count() >= limit) {
       limit *= 4;
@@ -86,7 +83,23 @@ record Rounder(int minGroup) {
     return new Rounded(
         Math.max(minGroup, both.count() - (isUsual ? usual : limit) / 2),
         Math.max(minGroup, both.count() - limit + 1),
-        both.count() - (isUsual ? leastHidden : limit / 4));
+        both.count() - (isUsual ? 1 : limit / 4));
+  }
+
+  /**
+   * Returns an approximate node count for a large group's point in a line, which is at most {@code
+   * minGroup} nodes off. It depends only on the sum of both groups. The result is empty if the
+   * hidden group has too many nodes for that, because a line cannot show a range.
+   *
+   * @param mostHidden the most nodes that the chart hides on any day, so that the deduction is the
+   *     same on all days
+   */
+  Optional<Rounded> blurPoint(Headcount large, Headcount hidden, long mostHidden) {
+    var both = large.count() + hidden.count();
+    var limit = mostHidden < minGroup ? minGroup : 2L * minGroup;
+    var shown = Math.max(minGroup, both - limit / 2);
+    var point = new Rounded(shown, Math.max(minGroup, both - limit + 1), both);
+    return hidden.count() < limit ? Optional.of(point) : Optional.empty();
   }
 
   Proportion hidden(Rounded whole) {

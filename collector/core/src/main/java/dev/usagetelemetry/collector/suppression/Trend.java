@@ -13,15 +13,20 @@ import java.util.TreeMap;
  */
 public final class Trend {
 
-  /** One day's nodes with and without a property. */
-  public record Day(Headcount with, Headcount without) {}
+  /**
+   * One day's nodes with and without a property.
+   *
+   * @param error how many nodes {@code with} may be off before it is rounded
+   */
+  public record Day(Headcount with, Headcount without, int error) {}
 
   private Trend() {}
 
   /**
    * Returns the publishable number of nodes with a property for each day, and omits the days that
    * must be hidden. Changes of less than half the minimum group size do not move a rounded line, so
-   * that 49, 51, 49 is not drawn as 40, 60, 40.
+   * that 49, 51, 49 is not drawn as 40, 60, 40. A point that may be off by more than that size is
+   * left out.
    */
   public static Map<LocalDate, Figure> of(Map<LocalDate, Day> days, Threshold threshold) {
     var minGroup = threshold.minGroup();
@@ -41,7 +46,7 @@ public final class Trend {
       var day = entry.getValue();
       Rounded count = null;
       if (mostHidden > 0 && day.with.isEnough(minGroup) && !day.without.isEnough(minGroup)) {
-        count = rounder.blur(day.with, day.without, mostHidden, 0);
+        count = rounder.blurPoint(day.with, day.without, mostHidden).orElse(null);
       } else if (day.with.count() == 0 || day.without.count() == 0) {
         count = Rounded.exact(day.with.count());
       } else if (day.with.isEnough(minGroup)) {
@@ -50,6 +55,7 @@ public final class Trend {
         }
         count =
             rounder.part(level, day.without, Rounded.exact(day.with.count() + day.without.count()));
+        count = Math.abs(count.shown() - day.with.count()) + day.error > minGroup ? null : count;
       }
       line.put(entry.getKey(), Optional.ofNullable(count).map(each -> new Figure(each.shown())));
     }
@@ -66,11 +72,8 @@ public final class Trend {
       Map<LocalDate, Optional<Figure>> line, Threshold threshold) {
     var hasGaps = !threshold.hidesNothing() && line.containsValue(Optional.<Figure>empty());
     var shown = new HashMap<LocalDate, Figure>();
-    line.forEach(
-        (day, figure) ->
-            figure
-                .filter(each -> !hasGaps || !each.isZero())
-                .ifPresent(each -> shown.put(day, each)));
+    line.forEach((day, figure) -> figure.ifPresent(each -> shown.put(day, each)));
+    shown.values().removeIf(figure -> hasGaps && figure.isZero());
     return shown;
   }
 }

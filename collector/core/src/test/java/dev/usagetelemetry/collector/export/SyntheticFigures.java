@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.Knowledge;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.installations.Counted;
@@ -51,6 +52,7 @@ public final class SyntheticFigures {
             null,
             List.of(),
             List.of());
-    return new Figures(made, new Threshold(20), null, List.of(kafka), null);
+    return new Figures(
+        made, new Threshold(20), null, List.of(kafka), null, List.of(), null, Knowledge.NONE);
   }
 }

@@ -3,11 +3,11 @@ package dev.usagetelemetry.collector.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.fields.Total;
 import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.page.Page;
@@ -114,7 +114,7 @@ class CountsTest {
                         node == 0 ? Long.MAX_VALUE : 1,
                         node < 19 ? "'7.7.7':5," : ""));
 
-    var figures = product.figures(new PublicationPolicy(new Threshold(20), null), JobMq.TODAY);
+    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
 
     assertThat(figures.products().get(0).uses())
         .map(CountsTest::values)
@@ -159,9 +159,7 @@ class CountsTest {
 
     var figures =
         product
-            .figures(
-                new PublicationPolicy(new Threshold(1), null, List.of("queues.count"), false),
-                JobMq.TODAY)
+            .figures(Policies.of(new Threshold(1), List.of("queues.count"), false), JobMq.TODAY)
             .products()
             .get(0);
 
@@ -315,10 +313,7 @@ class CountsTest {
   }
 
   private ProductFigures figures(int minGroup) throws Exception {
-    return product
-        .figures(new PublicationPolicy(new Threshold(minGroup), null), JobMq.TODAY)
-        .products()
-        .get(0);
+    return product.figures(Policies.of(new Threshold(minGroup)), JobMq.TODAY).products().get(0);
   }
 
   private static Chart chart(ProductFigures figures, String id) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.io.IOException;
@@ -103,10 +103,10 @@ class TallyTest {
 
     var product = figures(JobMq.SCHEMA, first, second, second, last).products().get(0);
 
-    // In 90 seconds, which is a 960th of a day.
+    // A trial of 90 seconds is not scaled to a day.
     assertThat(rows(product, "uses-of:logins"))
-        .containsExactly("[Amqp, 1, 100.0, 8640, null]", "[Mqtt, 1, 100.0, 2880, null]");
-    assertThat(rows(product, Chart.FEATURES)).contains("[backups, 1, 100.0, 960, null]");
+        .containsExactly("[Amqp, 1, 100.0, 9, null]", "[Mqtt, 1, 100.0, 3, null]");
+    assertThat(rows(product, Chart.FEATURES)).contains("[backups, 1, 100.0, 1, null]");
     assertThat(rows(product, "connections.peak")).containsExactly("[50 to 99, 1, 100.0]");
     assertThat(rows(product, "queues.count")).containsExactly("[2 to 4, 1, 100.0]");
   }
@@ -139,7 +139,7 @@ class TallyTest {
   private Figures figures(Path schema, String... messages) throws Exception {
     var product = new JobMq(folder.resolve("data"), schema);
     product.store(JobMq.TODAY.minusDays(1), List.of(messages));
-    return product.figures(new PublicationPolicy(new Threshold(1), null), JobMq.TODAY);
+    return product.figures(Policies.of(new Threshold(1)), JobMq.TODAY);
   }
 
   private static String message(int node, String fields) {

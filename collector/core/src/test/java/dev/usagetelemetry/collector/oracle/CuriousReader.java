@@ -227,12 +227,15 @@ final class CuriousReader {
     }
   }
 
-  /** The versions of a day add up to its nodes, or else leave a rest that says nothing. */
+  /**
+   * The versions of a day add up to its nodes, or else leave a rest that is large or says nothing.
+   */
   private void subtractVersions(JsonNode chart) {
     for (var row : chart.path("rows")) {
       var day = LocalDate.parse(row.get(0).asString());
       var numbers = row.valueStream().filter(JsonNode::isNumber).map(JsonNode::asLong).toList();
-      if (!numbers.isEmpty()) {
+      var rest = GroupChecks.line("version", chart, day, "other");
+      if (!numbers.isEmpty() && world.seeming(world.on(day), rest) < world.minGroup() - 1e-6) {
         blurred(
             "the versions on " + day,
             Collections.min(numbers),

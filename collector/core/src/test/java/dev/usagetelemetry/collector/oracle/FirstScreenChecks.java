@@ -21,7 +21,7 @@ final class FirstScreenChecks {
 
   private static final Pattern AMOUNT =
       Pattern.compile(
-          "(?:fewer than (?<few>\\d+) installations"
+          "(?:at least )?(?:fewer than (?<few>\\d+) installations(?: at a time)?"
               + "|(?<count>\\d+) of (?<all>\\d+) (?<counted>installation|node|start)s?"
               + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?:[\\d,]+ reporting )?(?<unit>installation|node|start)s) (?<what>.*)");
 

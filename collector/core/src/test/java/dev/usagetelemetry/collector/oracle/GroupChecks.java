@@ -143,37 +143,6 @@ final class GroupChecks {
             .orElse(1);
   }
 
-  /** Returns the stated error of a point of a chart in which each node is in one line. */
-  double error(String field, JsonNode chart, LocalDate day, String series) {
-    var hidden = hiddenBeside(field, chart, day, series);
-    var both = line(field, chart, day, series).or(hidden);
-    var hiddenNodes = count(world.on(day), hidden);
-    var other =
-        chart.path("columns").valueStream().map(JsonNode::asString).toList().indexOf("other");
-    var hasOther =
-        chart
-            .path("rows")
-            .path(Oracle.labels(chart).indexOf(day.toString()))
-            .path(other)
-            .isNumber();
-    return hasOther || world.hidesNothing()
-        ? 0
-        : Math.max(hiddenNodes, halfAGroup(world.on(day), both));
-  }
-
-  /** Who is hidden beside a point: "other", or in a tally the few installations without a token. */
-  private Predicate<Message> hiddenBeside(
-      String field, JsonNode chart, LocalDate day, String series) {
-    if (!TALLIES.contains(field)) {
-      return line(field, chart, day, "other");
-    }
-    var token = field + "." + series;
-    Predicate<Message> without = each -> each.value(token) != null && !each.uses(token);
-    return Verdict.installations(world.on(day), without) < world.minGroup()
-        ? without
-        : each -> false;
-  }
-
   /** Who is behind a point of a chart over time. */
   static Predicate<Message> line(String field, JsonNode chart, LocalDate day, String series) {
     if (TALLIES.contains(field)) {
@@ -189,21 +158,16 @@ final class GroupChecks {
     return Oracle.group(field, series, beside);
   }
 
+  /** The manual allows a point an error of one smallest group in nodes, whoever is hidden. */
   void overTime(String field, JsonNode chart) {
     oracle.eachDay(
         chart,
         (day, series, shown) -> {
           var truth = count(world.on(day), line(field, chart, day, series));
           var what = field + "." + series + " on " + day;
-          var error = error(field, chart, day, series);
-          if (field.equals("version")) {
-            verdict.within(
-                what, shown, Range.exactly(truth).widened(isApproximate(chart) ? error : 0));
-          } else {
-            var hidesManyNodes = !world.hidesNothing() && error > verdict.halfStep();
-            verdict.rounded(
-                what, shown, Range.exactly(truth).widened(hidesManyNodes ? error : 0), 2);
-          }
+          var isExact = world.hidesNothing() || (field.equals("version") && !isApproximate(chart));
+          var error = isExact || truth == 0 ? 0 : world.minGroup();
+          verdict.between(what, shown, Math.max(Math.signum(truth), truth - error), truth + error);
         });
   }
 

@@ -90,15 +90,19 @@ final class InstallationChecks {
 
   /** All days of the line count the same installations, and its caption says which. */
   void line(JsonNode chart) {
+    var series = daysIncludeShortLived() ? "with tests" : "installations";
+    oracle.eachDay(
+        chart,
+        (day, column, shown) -> day(day, column.equals("installations") ? series : column, shown));
+  }
+
+  private boolean daysIncludeShortLived() {
+    var chart = oracle.chart("installations");
     var isAllShortLived =
         world.days().size() == 1 || world.lately(7).stream().allMatch(oracle.isShortLived);
-    var withShortLived =
-        world.withTests()
-            || isAllShortLived
-            || text(chart, "words")
-                .contains("includes new and short-lived installations on every day");
-    oracle.eachDay(
-        chart, (day, series, shown) -> day(day, withShortLived ? "with tests" : series, shown));
+    return world.withTests()
+        || isAllShortLived
+        || text(chart, "words").contains("includes new and short-lived installations on every day");
   }
 
   /** Without ids, it is between those that were up for a day and all starts. */
@@ -122,13 +126,19 @@ final class InstallationChecks {
     }
   }
 
+  /** Weeks and months count the installations that the days count. */
   void spans(JsonNode chart) {
     var isMonths = text(chart, "id").endsWith("months");
     for (var row : chart.path("rows")) {
       var from = LocalDate.parse(row.get(0).asString() + (isMonths ? "-01" : ""));
       var to = (isMonths ? from.plusMonths(1) : from.plusWeeks(1)).minusDays(1);
       for (var at = 1; at < row.size(); at++) {
-        span(chart.path("columns").get(at).asString(), from, to, row.get(at));
+        var series = chart.path("columns").get(at).asString();
+        span(
+            series.equals("installations") && daysIncludeShortLived() ? "with tests" : series,
+            from,
+            to,
+            row.get(at));
       }
     }
   }

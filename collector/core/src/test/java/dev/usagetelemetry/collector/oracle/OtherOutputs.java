@@ -275,7 +275,7 @@ final class OtherOutputs {
         .forEach(this::addsUp);
     var text =
         page.substring(page.indexOf("<body>"), page.indexOf("<script"))
-            .replaceAll("<[^>]*>|\\d+ (days?|weeks|with no use)", " ");
+            .replaceAll("<[^>]*>|--min-group 1|\\d+ (days?|weeks|with no use)", " ");
     NUMBER
         .matcher(text)
         .results()

@@ -36,7 +36,7 @@ final class PictureChecks {
 
   private static final Pattern COMPARISON =
       Pattern.compile(
-          "data-feature=\"([^\"]+)\"(?:(?!</li>).)*?In use</b> (?:at least )?(\\d+)(?: to (\\d+))?%(?:(?!</li>).)*?(A|\\d) weeks? earlier: (\\d+)(?: to (\\d+))?%",
+          "data-feature=\"([^\"]+)\"(?:(?!</li>).)*?In use</b> (?:at least )?(\\d+)(?: to (\\d+))?%(?:(?!</li>).)*?(A|\\d) weeks? earlier: (?:at least )?(\\d+)(?: to (\\d+))?%",
           Pattern.DOTALL);
 
   private final Oracle oracle;
@@ -66,6 +66,10 @@ final class PictureChecks {
     daysSinceAReleaseHaveNoJump();
     comparisonsAreReal();
     totalsAgree();
+    verdict.require(
+        !world.hidesNothing() || !page.contains("class=\"undrawn\""),
+        "an exact page lacks a chart",
+        world);
     var shortLived = Oracle.find(oracle.product.path("headlines"), "id", "tests");
     verdict.require(
         !shortLived.isObject() || text(shortLived, "words").contains("new"),
@@ -114,17 +118,28 @@ final class PictureChecks {
     }
   }
 
+  /**
+   * Only one large group may lack its point, and only beside a few installations with many nodes.
+   */
   private void largeGroupsHaveLines(String field, JsonNode chart) {
     for (var row : chart.path("rows")) {
       var day = LocalDate.parse(row.get(0).asString());
-      for (var value : largeGroups(field, world.on(day))) {
-        var column =
-            chart.path("columns").valueStream().map(JsonNode::asString).toList().indexOf(value);
-        verdict.require(
-            row.path(column).isNumber(),
-            "a large group has no point",
-            field + " " + value + " on " + day);
-      }
+      var columns = chart.path("columns").valueStream().map(JsonNode::asString).toList();
+      var missing =
+          largeGroups(field, world.on(day)).stream()
+              .filter(value -> !row.path(columns.indexOf(value)).isNumber())
+              .toList();
+      var rest =
+          GroupChecks.line(field, chart, day, "other")
+              .and(each -> !missing.contains(String.valueOf(each.value(field))));
+      var mayLackOne =
+          !world.hidesNothing()
+              && !row.path(columns.indexOf("other")).isNumber()
+              && Verdict.count(world.on(day), rest) >= world.minGroup();
+      verdict.require(
+          missing.size() <= (mayLackOne ? 1 : 0),
+          "a large group has no point",
+          field + " " + missing + " on " + day);
     }
   }
 

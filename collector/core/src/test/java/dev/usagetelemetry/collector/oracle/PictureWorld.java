@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a world of single servers from groups that behave alike. Day 0 is a Monday. */
+/** Builds a world of servers from groups that behave alike. Day 0 is a Monday. */
 final class PictureWorld {
 
   /** Ids change on day 23, a Wednesday. */
@@ -40,6 +40,14 @@ final class PictureWorld {
   private final List<Server> servers = new ArrayList<>();
   private Map<String, Object> settings = Map.of("environment.javaVersion", 17);
   private Map<String, Server.Job> jobs = Map.of("commands.Monthly", Server.Job.NEVER);
+
+  private int clusterSize = 1;
+
+  /** Makes each installation that is added from now on a cluster of this many nodes. */
+  PictureWorld inClustersOf(int nodes) {
+    clusterSize = nodes;
+    return having(Server.Gossip.SETTING, Server.Gossip.CLUSTER_ID);
+  }
 
   /** Gives the servers that are added from now on a value. */
   PictureWorld having(String field, Object value) {
@@ -107,7 +115,10 @@ final class PictureWorld {
   }
 
   private void add(NavigableMap<Long, String> starts, long until) {
-    servers.add(new Server(servers.size(), servers.size(), starts, until, settings, jobs));
+    var cluster = servers.size();
+    for (var node = 0; node < clusterSize; node++) {
+      servers.add(new Server(servers.size(), cluster, starts, until, settings, jobs));
+    }
   }
 
   private static long time(int day, int hour) {

@@ -93,6 +93,16 @@ class PicturesTest {
   }
 
   @Test
+  void a_week_counts_the_few_tests_that_its_days_count() throws Exception {
+    var shown =
+        publish(
+            new PictureWorld().with(100, STAYS_UP, FIXED).withDailyTests(3).after(6, true, PUBLIC));
+
+    assertThat(line(shown, "installations", "installations")).containsOnly(103L);
+    assertThat(line(shown, "installations.weeks", "installations")).containsExactly(103L);
+  }
+
+  @Test
   void two_more_users_are_no_trend() throws Exception {
     var world =
         new PictureWorld()
@@ -117,6 +127,10 @@ class PicturesTest {
     }
 
     var page = publish(world.after(lastDay, true, PUBLIC)).page();
+
+    for (var bound : List.of("In use</b> at least ", "<b>at least ", " data-bound=\"lower\"")) {
+      assertThat(page.contains(bound)).as(bound).isEqualTo(lastDay < CHANGE_OF_IDS + 6);
+    }
 
     assertThat(page)
         .contains("style=\"height: 100%")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.HandTurnedClock;
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.figures.Knowledge;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -35,7 +36,15 @@ class CurrentPageTest {
     }
     made++;
     clock.turn(takes);
-    return new Figures(DAY.plusDays(made), new Threshold(20), null, List.of(), null);
+    return new Figures(
+        DAY.plusDays(made),
+        new Threshold(20),
+        null,
+        List.of(),
+        null,
+        List.of(),
+        null,
+        Knowledge.NONE);
   }
 
   private static String now(CompletionStage<String> text) {

@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,8 +85,9 @@ class FirstScreenTest {
             "introduced=0 fixed=9.0.118");
     var export = Files.writeString(folder.resolve("export.json"), record);
     var policy =
-        PublicationPolicy.of(new Threshold(1), List.of(), product.products(), List.of(), false)
-            .with(Osv.export(export, product.products(), warning -> {}));
+        Policies.withAdvisories(
+            Policies.of(new Threshold(1), List.of(), product.products(), List.of(), false),
+            Osv.export(export, product.products(), warning -> {}));
 
     assertThat(Page.html(product.figures(policy, JobMq.TODAY)))
         .contains("Worst: CVE-2026-3 (high) in Apache Tomcat, fixed in 9.0.118");
@@ -106,9 +107,10 @@ class FirstScreenTest {
             "job-mq 1 2020-01-01 2027-02-01\njob-mq 3 2024-01-01 2027-02-01");
     var records = Files.writeString(folder.resolve("osv.json"), RECORDS);
     var policy =
-        PublicationPolicy.of(
-                new Threshold(minGroup), List.of(list), product.products(), List.of(), false)
-            .with(Osv.read("job-mq", records, product.products(), warning -> {}));
+        Policies.withAdvisories(
+            Policies.of(
+                new Threshold(minGroup), List.of(list), product.products(), List.of(), false),
+            Osv.read("job-mq", records, product.products(), warning -> {}));
     return Page.html(product.figures(policy, today))
         .replaceAll(
             "(?s)<(style|script type=\"application/json|script>).*?</(style|script)>|<[^>]*>", "");

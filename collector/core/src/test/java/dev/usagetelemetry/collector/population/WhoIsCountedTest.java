@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.population;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,7 +183,7 @@ class WhoIsCountedTest {
   }
 
   private ProductFigures figures(int minGroup, boolean withTests) throws Exception {
-    var policy = new PublicationPolicy(new Threshold(minGroup), null, List.of(), withTests);
+    var policy = Policies.of(new Threshold(minGroup), List.of(), withTests);
     return product.figures(policy, JobMq.TODAY).products().get(0);
   }
 

@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.suppression;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,6 +124,55 @@ class GroupingTest {
         .as("the same group is blurred on each day")
         .map(day -> day.count("a") + " " + day.count("b"))
         .containsExactly("90 103", "90 103", "90 98");
+  }
+
+  @Test
+  void a_point_is_within_twenty_nodes_or_a_gap_and_never_follows_the_hidden_nodes() {
+    var points = new HashMap<String, Integer>();
+    for (var hidden = 1; hidden < 300; hidden++) {
+      var groups = Map.of("a", Headcount.of(400 - hidden), "rare", new Headcount(hidden, 1, 1));
+      var point =
+          new Threshold(MIN_GROUP).breakdowns(new TreeMap<>(Map.of(1, groups))).get(1).count("a");
+
+      if (point != null) {
+        assertThat(point.number().intValue()).isBetween(380 - hidden, 420 - hidden);
+      }
+      points.merge(String.valueOf(point), 1, Integer::sum);
+    }
+    assertThat(points)
+        .as("how many sizes of the hidden customer look alike")
+        .isEqualTo(Map.of("390", 19, "380", 20, "null", 260));
+  }
+
+  @Test
+  void a_rounded_trend_beside_a_hidden_customer_is_within_twenty_nodes_or_a_gap() {
+    var random = new Random(4);
+    var threshold = new Threshold(MIN_GROUP);
+    var days = new TreeMap<LocalDate, Map<String, Headcount>>();
+    for (var day = 0; day < 2_000; day++) {
+      var customer = new Headcount(20 + random.nextInt(30), 1, 1);
+      days.put(
+          LocalDate.ofEpochDay(day),
+          Map.of(
+              "a",
+              Headcount.of(20 + random.nextInt(60)),
+              "b",
+              Headcount.of(300),
+              "rare",
+              customer));
+    }
+    var points = new HashMap<LocalDate, Trend.Day>();
+    threshold
+        .breakdowns(days)
+        .forEach((day, groups) -> points.compute(day, (key, none) -> groups.points().get("a")));
+
+    var line = Trend.of(points, threshold);
+
+    assertThat(line).hasSizeGreaterThan(1_000);
+    line.forEach(
+        (day, point) ->
+            assertThat(point.number().longValue() - days.get(day).get("a").count())
+                .isBetween(-20L, 20L));
   }
 
   @Test

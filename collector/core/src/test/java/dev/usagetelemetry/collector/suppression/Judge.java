@@ -347,6 +347,8 @@ final class Judge {
             areRounded
                 || bars.containsValue((long) minGroup)
                 || isBlurred(rest)
+                || (chart.equals("versions")
+                    && count(on(day).and(among("version", "other", bars.keySet()))) >= minGroup)
                 || (rest == 0 && !isSmallRest))
         .as("%s leaves %d beside %s", what, rest, bars)
         .isTrue();
@@ -378,7 +380,10 @@ final class Judge {
    */
   private Set<String> exactVersions(LocalDate day, Map<String, Long> bars) {
     var exact = new HashSet<>(bars.keySet());
-    if (!bars.isEmpty()
+    if (count(on(day).and(among("version", "other", bars.keySet()))) >= minGroup) {
+      // A version whose line has a gap is known only together with the hidden ones.
+      exact.add("other");
+    } else if (!bars.isEmpty()
         && bars.values().stream().mapToLong(Long::longValue).sum() != nodes(on(day))) {
       exact.remove(
           bars.keySet().stream()

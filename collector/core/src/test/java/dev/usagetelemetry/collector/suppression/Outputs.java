@@ -45,6 +45,8 @@ final class Outputs {
   private static final Pattern METRIC = Pattern.compile("usage_telemetry_(\\w+)\\{(.*)} (\\S+)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
   private static final Pattern TABLE = Pattern.compile("(?s)data-table=\"([^\"]*)\">(.*?)</table>");
+  private static final Pattern UNDRAWN =
+      Pattern.compile("data-name=\"([^\"]*)\".*\\s*<p class=\"undrawn\"");
   private static final Pattern CELL = Pattern.compile("(?<!<tr>)<td>([^<]+)</td>");
   private static final Pattern HEADLINE =
       Pattern.compile("data-headline=\"([^\"]*)\"><b>([\\d,]+)");
@@ -196,6 +198,7 @@ final class Outputs {
               .map(JsonNode::asString)
               .toList());
     }
+    UNDRAWN.matcher(html).results().forEach(chart -> expected.remove(chart.group(1)));
     assertThat(tables).isEqualTo(expected);
   }
 

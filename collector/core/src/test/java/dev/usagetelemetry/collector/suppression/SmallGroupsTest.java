@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.KnownComponents;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Publication;
@@ -56,9 +57,9 @@ class SmallGroupsTest {
     for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
       var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
       var policy =
-          PublicationPolicy.of(
-                  new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0)
-              .with(advisories);
+          Policies.withAdvisories(
+              Policies.of(new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0),
+              advisories);
       var figures = product.figures(policy, JobMq.TODAY);
       Publication.write(figures, products, folder);
       var query = new Query(folder, products, files -> figures, policy.threshold());

@@ -169,7 +169,7 @@ class ThresholdTest {
             count ->
                 days.put(
                     DAY.plusDays(days.size()),
-                    new Trend.Day(Headcount.of(count), Headcount.of(90 - count))));
+                    new Trend.Day(Headcount.of(count), Headcount.of(90 - count), 0)));
     return days.keySet().stream().map(Trend.of(days, threshold)::get).toList();
   }
 

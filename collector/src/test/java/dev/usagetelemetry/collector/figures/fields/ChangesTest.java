@@ -4,8 +4,8 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
 import dev.usagetelemetry.collector.figures.versions.VersionCounts;
@@ -57,7 +57,7 @@ class ChangesTest {
               .toList());
     }
 
-    var figures = product.figures(new PublicationPolicy(new Threshold(20), null), JobMq.TODAY);
+    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
 
     assertThat(figures.products().get(0).changes())
         .singleElement()
@@ -126,7 +126,7 @@ class ChangesTest {
     try (var connection = DuckDb.inMemory(folder)) {
       var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
       var stored = DaysInMemory.of(kafka, messages, days);
-      var policy = new PublicationPolicy(new Threshold(20), null);
+      var policy = Policies.of(new Threshold(20));
 
       assertThat(
               VanishedNodes.words(

@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.figures.versions;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.store.DuckDb;
@@ -32,9 +32,7 @@ class TrendChartsTest {
           FROM (VALUES (['4.4.0', '4.1.1', '3.9.1', '4.0.0', '4.3.1', '4.3.1'])) t(v)
           """);
       var days = DaysInMemory.of(kafka, messages, DaySpan.day(LocalDate.of(2026, 11, 27)));
-      var versions =
-          new VersionCounts(
-              Reporters.of(kafka, days, new PublicationPolicy(new Threshold(1), null)));
+      var versions = new VersionCounts(Reporters.of(kafka, days, Policies.of(new Threshold(1))));
       assertThat(new VersionCharts(versions, days.end(), new Threshold(1)).overTime().columns())
           .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
     }

@@ -3,11 +3,11 @@ package dev.usagetelemetry.collector.figures.versions;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.exposure.Stacks;
 import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
@@ -47,7 +47,7 @@ class VersionChartsTest {
             kafka 4.1.1 2026-02-01 2027-02-01
             kafka 3.9.1 2025-11-27 2026-11-27
             """);
-    var policy = PublicationPolicy.of(new Threshold(1), List.of(file), BUILT_IN, List.of(), false);
+    var policy = Policies.of(new Threshold(1), List.of(file), BUILT_IN, List.of(), false);
     try (var connection = DuckDb.inMemory(folder)) {
       var messages =
           Relation.of(

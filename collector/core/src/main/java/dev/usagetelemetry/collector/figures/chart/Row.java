@@ -7,9 +7,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,13 +96,11 @@ public final class Row {
    * there.
    */
   public static List<Row> daily(
-      List<LocalDate> days,
-      List<String> series,
-      BiFunction<LocalDate, String, Optional<Figure>> figure) {
+      List<LocalDate> days, List<String> series, Map<String, Map<LocalDate, Figure>> lines) {
     var rows = new ArrayList<Row>();
     for (var day : days) {
       var cells = new ArrayList<@Nullable Object>(List.of(day.toString()));
-      series.forEach(each -> cells.add(figure.apply(day, each).orElse(null)));
+      series.forEach(each -> cells.add(lines.getOrDefault(each, Map.of()).get(day)));
       rows.add(new Row(cells));
     }
     return rows;

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.figures.chart;
 
-import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
@@ -55,8 +54,12 @@ public final class Words {
             .formatted(threshold.fewerThan());
   }
 
-  /** Returns a phrase such as "of the installations that reported from ... to ...". */
-  public static String active(ActiveInstallations active) {
-    return "of the installations that reported " + active.week().words();
+  /** Returns a sentence on why a line of nodes has gaps, or an empty string on an exact page. */
+  public static String gaps(Threshold threshold) {
+    var words =
+        "A line is left out where it has %s installations, or could be more than %s nodes off";
+    return threshold.hidesNothing()
+        ? ""
+        : words.formatted(threshold.fewerThan(), threshold.limit());
   }
 }

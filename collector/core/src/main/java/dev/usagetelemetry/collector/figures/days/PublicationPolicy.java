@@ -7,8 +7,6 @@ import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Threshold;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,39 +26,6 @@ public record PublicationPolicy(
     List<String> crossed,
     boolean withTests,
     boolean withServices) {
-
-  public PublicationPolicy(
-      Threshold threshold,
-      @Nullable ReleasedVersions versions,
-      List<String> crossed,
-      boolean withTests) {
-    this(threshold, versions, Advisories.NONE, crossed, withTests, false);
-  }
-
-  public PublicationPolicy(Threshold threshold, @Nullable ReleasedVersions versions) {
-    this(threshold, versions, List.of(), false);
-  }
-
-  /**
-   * Creates a policy with the released versions that {@code files} list, if there are any files.
-   */
-  public static PublicationPolicy of(
-      Threshold threshold,
-      List<Path> files,
-      Products products,
-      List<String> crossed,
-      boolean withTests)
-      throws IOException {
-    return new PublicationPolicy(
-        threshold,
-        files.isEmpty() ? null : ReleasedVersions.in(files, products),
-        crossed,
-        withTests);
-  }
-
-  public PublicationPolicy with(Advisories known) {
-    return new PublicationPolicy(threshold, versions, known, crossed, withTests, withServices);
-  }
 
   public PublicationPolicy with(Catalog known) {
     return new PublicationPolicy(

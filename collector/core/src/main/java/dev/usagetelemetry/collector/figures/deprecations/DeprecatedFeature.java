@@ -5,12 +5,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.figures.chart.Uncounted;
+import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,22 +86,6 @@ public record DeprecatedFeature(
     @JsonValue
     public int days() {
       return days;
-    }
-  }
-
-  /** Says whether a number of users is exact or only a lower bound. */
-  public enum Bound {
-    /** The number includes everybody who was seen to use the feature. */
-    EXACT,
-    /**
-     * The number of users is a lower bound, because no id reveals whether the users of two days are
-     * the same.
-     */
-    LOWER;
-
-    @JsonValue
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.figures.deprecations;
 
-import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Bound;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Reach;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Week;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.figures.use.Feature;
 import dev.usagetelemetry.collector.figures.use.FeatureShares;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;

@@ -28,7 +28,7 @@ public final class DeprecationExport {
   private static final Metric DEPRECATED_USERS_PERCENT =
       new Metric(
           "deprecated_users_percent",
-          "The users of a deprecated feature as a share of those that report its field, week by week");
+          "The users of a deprecated feature as a share of those that report its field, week by week; at least this share if ids have changed that week or are missing");
 
   private static final Metric DEPRECATED_USERS_PERCENT_AT_MOST =
       new Metric(

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.figures.exposure;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
@@ -76,11 +75,7 @@ public final class FixSpread {
       }
     }
     var header = Stream.concat(Stream.of("day"), lines.keySet().stream()).toList();
-    var rows =
-        Row.daily(
-            versions.days(),
-            List.copyOf(lines.keySet()),
-            (day, id) -> Optional.ofNullable(requireNonNull(lines.get(id)).get(day)));
+    var rows = Row.daily(versions.days(), List.copyOf(lines.keySet()), lines);
     var words =
         "Percent of all nodes, short-lived ones included, that still ran a version which one of the latest"
             + " advisories affects. Of advisories with the same fixes, it shows the most severe."

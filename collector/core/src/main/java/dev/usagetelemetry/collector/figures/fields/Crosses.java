@@ -66,6 +66,7 @@ public final class Crosses {
       for (var by : divisions) {
         if (division.columns().stream().anyMatch(policy::isCrossed)
             && BY.containsKey(by.id())
+            && (by.isInformative() || policy.threshold().hidesNothing())
             && !by.id().equals(division.id())) {
           chart(division, by).ifPresent(charts::add);
         }

@@ -5,6 +5,7 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
@@ -117,7 +118,7 @@ public final class DayCharts {
     var field =
         fields.all().stream().filter(each -> each.column().equals(division.id())).findFirst();
     return switch (field.map(SchemaField::meaning).orElse(Meaning.VALUE)) {
-      case USES -> "Uses a day of each node; an hour after a start is scaled up to a day";
+      case USES -> "Uses a day of each node. " + UseRate.WORDS;
       case PEAK -> "The peak since a node's previous message, or since its start";
       case VALUE, COUNT -> "";
     };

@@ -16,18 +16,16 @@ import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.ExpressionChunk;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import dev.usagetelemetry.collector.suppression.Trend;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -76,7 +74,8 @@ public final class FieldTrends {
       GROUP BY 1, 2 HAVING count(meeting) > 0
       """;
 
-  private record ValueOfDay(LocalDate day, int place, Trend.Day nodes) implements Days.Daily {}
+  private record ValueOfDay(LocalDate day, int place, Headcount with, Headcount without)
+      implements Days.Daily {}
 
   private final Messages days;
   private final Threshold threshold;
@@ -125,7 +124,8 @@ public final class FieldTrends {
         counted.put(
             name,
             rows.getOrDefault(place++, List.of()).stream()
-                .collect(toMap(ValueOfDay::day, ValueOfDay::nodes)));
+                .collect(
+                    toMap(ValueOfDay::day, row -> new Trend.Day(row.with(), row.without(), 0))));
       }
       add(
           lines.field(),
@@ -140,57 +140,36 @@ public final class FieldTrends {
     var all = new ArrayList<Lines>();
     for (var field : fields) {
       var column = DuckDb.quoteIdentifier(field.column());
+      var title = headings.of(field);
       if (field.kind() == SchemaField.Kind.FLAG) {
-        all.add(
-            new Lines(
-                field.column(),
-                headings.of(field),
-                "Nodes that say yes",
-                Map.of(Division.YES, column),
-                false));
+        var yes = Map.of(Division.YES, column);
+        all.add(new Lines(field.column(), title, "Nodes that say yes", yes, false));
       } else if (field.kind() == SchemaField.Kind.WORD && field.isListed()) {
-        all.add(
-            new Lines(
-                field.column(),
-                headings.of(field),
-                "Nodes that have it",
-                Map.of(Division.YES, column + " <> " + DuckDb.quoteLiteral(SchemaField.NONE)),
-                false));
+        var yes = Map.of(Division.YES, column + " <> " + DuckDb.quoteLiteral(SchemaField.NONE));
+        all.add(new Lines(field.column(), title, "Nodes that have it", yes, false));
       } else if (field.kind() == SchemaField.Kind.WORD && !field.words().isEmpty()) {
         var words = new TreeMap<String, String>();
         field.words().forEach(word -> words.put(word, column + " = " + DuckDb.quoteLiteral(word)));
-        all.add(
-            new Lines(field.column(), headings.of(field), "Nodes with each value", words, true));
+        all.add(new Lines(field.column(), title, "Nodes with each value", words, true));
       }
     }
-    SchemaField.tallies(fields)
-        .forEach(
-            (key, tokens) -> {
-              var used = new TreeMap<String, String>();
-              tokens.forEach(
-                  token ->
-                      used.put(
-                          token.path().get(1), DuckDb.quoteIdentifier(token.column()) + " > 0"));
-              all.add(
-                  new Lines(
-                      key,
-                      headings.ofSection(key),
-                      "Nodes that reported at least one",
-                      used,
-                      false));
-            });
+    for (var tally : SchemaField.tallies(fields).entrySet()) {
+      var used = new TreeMap<String, String>();
+      for (var token : tally.getValue()) {
+        used.put(token.path().get(1), DuckDb.quoteIdentifier(token.column()) + " > 0");
+      }
+      var title = headings.ofSection(tally.getKey());
+      all.add(new Lines(tally.getKey(), title, "Nodes that reported at least one", used, false));
+    }
     return all;
   }
 
   private void addJava(DailyNodes daily, String title) {
     var nodes = new HashMap<LocalDate, Map<String, Headcount>>();
     for (var row : daily.byJava()) {
-      nodes
-          .computeIfAbsent(row.day(), none -> new HashMap<>())
-          .merge(
-              row.value() == null ? Division.ABSENT : DayFields.plausible(row.value()),
-              row.nodes(),
-              Headcount::plus);
+      var release = row.value() == null ? Division.ABSENT : DayFields.plausible(row.value());
+      var groups = nodes.computeIfAbsent(row.day(), none -> new HashMap<>());
+      groups.merge(release, row.nodes(), Headcount::plus);
     }
     nodes.keySet().removeIf(day -> !days.span().contains(day));
     add(JAVA, title, "Nodes on each release", merged(nodes));
@@ -200,19 +179,15 @@ public final class FieldTrends {
   private static Map<LocalDate, Map<String, Headcount>> byDay(
       Map<String, Map<LocalDate, Trend.Day>> lines) {
     var days = new HashMap<LocalDate, Map<String, Headcount>>();
-    lines.forEach(
-        (word, line) ->
-            line.forEach(
-                (day, nodes) -> {
-                  var groups =
-                      days.computeIfAbsent(
-                          day,
-                          none ->
-                              new HashMap<>(
-                                  Map.of(Division.ABSENT, nodes.with().plus(nodes.without()))));
-                  groups.put(word, nodes.with());
-                  groups.merge(Division.ABSENT, nodes.with(), Headcount::minus);
-                }));
+    for (var line : lines.entrySet()) {
+      for (var day : line.getValue().entrySet()) {
+        var nodes = day.getValue();
+        var groups = days.computeIfAbsent(day.getKey(), none -> new HashMap<>());
+        groups.putIfAbsent(Division.ABSENT, nodes.with().plus(nodes.without()));
+        groups.put(line.getKey(), nodes.with());
+        groups.merge(Division.ABSENT, nodes.with(), Headcount::minus);
+      }
+    }
     return days;
   }
 
@@ -223,15 +198,12 @@ public final class FieldTrends {
   private Map<String, Map<LocalDate, Trend.Day>> merged(
       Map<LocalDate, Map<String, Headcount>> byDay) {
     var lines = new HashMap<String, Map<LocalDate, Trend.Day>>();
-    threshold
-        .breakdowns(new TreeMap<>(byDay))
-        .forEach(
-            (day, groups) ->
-                groups
-                    .points()
-                    .forEach(
-                        (name, point) ->
-                            lines.computeIfAbsent(name, none -> new HashMap<>()).put(day, point)));
+    for (var day : threshold.breakdowns(new TreeMap<>(byDay)).entrySet()) {
+      var points = day.getValue().points();
+      points.forEach(
+          (name, point) ->
+              lines.computeIfAbsent(name, none -> new HashMap<>()).put(day.getKey(), point));
+    }
     return lines;
   }
 
@@ -243,11 +215,17 @@ public final class FieldTrends {
       String field, String title, String what, Map<String, Map<LocalDate, Trend.Day>> lines) {
     var shown = new HashMap<String, Map<LocalDate, Figure>>();
     lines.forEach((name, line) -> shown.put(name, Trend.of(line, threshold)));
+    shown.values().removeIf(Map::isEmpty);
     var peaks = new TreeMap<String, Figure>();
-    shown.forEach(
-        (name, line) ->
-            line.values().stream().max(Figure::compareTo).ifPresent(peak -> peaks.put(name, peak)));
-    if (Set.of(Division.ABSENT, Grouping.OTHER).containsAll(peaks.keySet())) {
+    shown.forEach((name, line) -> peaks.put(name, Collections.max(line.values())));
+    // A large group without any point keeps its chart, so that the page can say why it is not
+    // drawn.
+    var hasLargeGroup =
+        lines.entrySet().stream()
+            .filter(line -> !Division.UNNAMED.contains(line.getKey()))
+            .flatMap(line -> line.getValue().values().stream())
+            .anyMatch(day -> threshold.count(day.with()) != null);
+    if (!hasLargeGroup && Division.UNNAMED.containsAll(peaks.keySet())) {
       return;
     }
     var names =
@@ -260,16 +238,12 @@ public final class FieldTrends {
             what + ", short-lived ones included",
             threshold.hidesNothing()
                 ? ""
-                : "The numbers are rounded to %s, and a line stays level through small changes. A day with %s installations is a gap"
-                    .formatted(threshold.multiple(), threshold.fewerThan()));
+                : "The numbers are rounded to %s, and a line stays level through small changes. %s"
+                    .formatted(threshold.multiple(), Words.gaps(threshold)));
     var dates = days.span().dates();
-    for (var from = 0; from < names.size(); from += MAX_LINES) {
+    for (var from = 0; from == 0 || from < names.size(); from += MAX_LINES) {
       var some = names.subList(from, Math.min(names.size(), from + MAX_LINES));
-      var rows =
-          Row.daily(
-              dates,
-              some,
-              (day, name) -> Optional.ofNullable(shown.get(name)).map(line -> line.get(day)));
+      var rows = Row.daily(dates, some, shown);
       var part = from == 0 ? "" : "." + (from / MAX_LINES + 1);
       charts.add(
           new Chart(

@@ -114,8 +114,8 @@ public final class VersionTallies {
     var words =
         Words.sentences(
             field.about(),
-            "Share of the nodes that list a version, %s; a node may list several, or none"
-                .formatted(Words.active(active)));
+            "Share of the nodes that list a version, of the installations that reported %s; a node may list several, or none"
+                .formatted(active.week().words()));
     var columns = List.of("version", "nodes", "percent", isUses ? "uses a day" : "sum", "at most");
     if (!rows.isEmpty()) {
       charts.add(Chart.ofShares(field.column(), title, words, columns, rows));

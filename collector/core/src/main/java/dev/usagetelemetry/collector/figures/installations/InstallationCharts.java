@@ -13,9 +13,9 @@ import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the charts of the number of installations and nodes over time. */
@@ -29,7 +29,7 @@ public final class InstallationCharts {
     ALL("An installation is a cluster, or a server alone.", "installations"),
     TESTS(
         ALL.words
-            + " The second line adds the short-lived ones of the busiest day, which were seen on one day only and never up for a day: new installations, tests, or servers that are replaced daily.",
+            + " The column \"with tests\" includes the short-lived ones of the busiest day, which were seen on one day only and never up for a day: new installations, tests, or servers that are replaced daily.",
         "installations",
         "with tests"),
     OPEN_END(
@@ -56,14 +56,17 @@ public final class InstallationCharts {
   private final InstallationCounts counts;
   private final Installations installations;
   private final Population counted;
+
+  /** The installations that the charts of days, weeks and months all count. */
   private final Population inLine;
+
   private final Threshold threshold;
 
   public InstallationCharts(InstallationCounts counts, Threshold threshold) {
     this.counts = counts;
     this.installations = counts.estimates();
     this.counted = counts.counted();
-    this.inLine = counts.inLine();
+    this.inLine = known(counts.data().eachDay()) == Known.ALL ? counts.inLine() : counted;
     this.threshold = threshold;
   }
 
@@ -100,18 +103,20 @@ public final class InstallationCharts {
     var words =
         Words.sentences(
             known.words,
-            known == Known.ALL ? shortLived(spans) : "",
+            known == Known.ALL || (known == Known.TESTS && inLine != counted)
+                ? shortLived(spans)
+                : "",
             isEstimated ? "Estimated from starts and uptimes" : "");
     return new Chart(id, title, words, Kind.LINE, header, rows);
   }
 
   /**
-   * Returns the sentence that explains how the daily line of installations hides small groups: by
-   * including the short-lived installations, or by gaps. It is empty if the line needs neither.
+   * Returns the sentence that explains how a line of installations hides small groups: by including
+   * the short-lived installations, or by gaps. It is empty if the line needs neither.
    */
   private String shortLived(List<DaySpan> days) {
     if (inLine != counted) {
-      return "This line includes new and short-lived installations on every day, since they are often too few to be set apart";
+      return "The line includes new and short-lived installations on every day, since they are often too few to be set apart";
     }
     return days.stream().allMatch(counts::maySetApart)
         ? ""
@@ -131,15 +136,15 @@ public final class InstallationCharts {
                     : threshold.upperEnd(inUse.atLeast(), inUse.atMost()));
       }
       case RANGE -> {
-        var all = installations.in(span, Population.EVERYBODY);
+        var all = installations.in(span, inLine);
         yield row.with(threshold.count(all.atLeast()))
             .with(busiest(span) == null ? null : threshold.count(all.atMost()));
       }
       case TESTS -> {
         var all = installations.in(span, Population.EVERYBODY).atLeast();
-        var inUse = installations.in(span, Population.IN_USE).atLeast();
-        yield row.with(threshold.count(inUse))
-            .with(threshold.maySetApart(0, all - inUse) ? threshold.count(all) : null);
+        var shown = installations.in(span, inLine).atLeast();
+        yield row.with(threshold.count(shown))
+            .with(threshold.maySetApart(0, all - shown) ? threshold.count(all) : null);
       }
     };
   }
@@ -166,11 +171,9 @@ public final class InstallationCharts {
   }
 
   public Chart nodes(Messages days, Map<LocalDate, Headcount> nodes) {
-    var rows =
-        Row.daily(
-            days.shown().dates(),
-            List.of("nodes"),
-            (day, only) -> Optional.ofNullable(nodes.get(day)).map(threshold::count));
+    var line = new HashMap<LocalDate, Figure>();
+    nodes.forEach((day, count) -> line.computeIfAbsent(day, none -> threshold.count(count)));
+    var rows = Row.daily(days.shown().dates(), List.of("nodes"), Map.of("nodes", line));
     var words =
         Words.sentences(
             counts.nodes() == Counted.SERVERS

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.figures.use;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.figures.chart.Row;
@@ -89,6 +88,13 @@ final class DailySums {
     return lines.getOrDefault(field, Map.of()).getOrDefault(day, Optional.empty());
   }
 
+  /** Returns whether a sum of these fields is only the lower end of a range on some day. */
+  boolean hasRange(List<SchemaField> fields, Threshold threshold) {
+    var sums =
+        fields.stream().flatMap(field -> lines.getOrDefault(field, Map.of()).values().stream());
+    return sums.flatMap(Optional::stream).anyMatch(sum -> sum.atMost(threshold) != null);
+  }
+
   /**
    * Returns a row with the fields' sums for each day, beginning with the first day on which a sum
    * may be shown.
@@ -102,11 +108,7 @@ final class DailySums {
           .forEach((day, sum) -> line.put(day, sum.map(each -> each.atLeast(threshold))));
       shown.put(field.column(), Trend.withoutRevealingGaps(line, threshold));
     }
-    var rows =
-        Row.daily(
-            span.dates(),
-            fields.stream().map(SchemaField::column).toList(),
-            (day, column) -> Optional.ofNullable(requireNonNull(shown.get(column)).get(day)));
+    var rows = Row.daily(span.dates(), fields.stream().map(SchemaField::column).toList(), shown);
     // The days before the first published number are left out.
     return rows.stream().dropWhile(row -> !row.hasFigure()).toList();
   }

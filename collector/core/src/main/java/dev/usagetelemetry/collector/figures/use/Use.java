@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.use;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usagetelemetry.collector.suppression.Figure;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param among the unit of {@code users}: "installations" or "nodes"
  * @param users how many have used the feature in the last week
  * @param percentAtMost the upper end, if {@code percent} is the lower end of a range
- * @param perDay the uses on the last finished day, by default without short-lived nodes
+ * @param perDay the estimated uses on the last finished day, by default without short-lived nodes
  * @param perDayAtMost the upper bound of these uses, if agents have rounded their counts down
  * @param fewerThan the number that {@code users} stays below, if they are too few
+ * @param bound whether there may be more users, because ids have changed or are missing
  */
 public record Use(
     String field,
@@ -22,4 +24,5 @@ public record Use(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure percentAtMost,
     @Nullable Figure perDay,
     @Nullable Figure perDayAtMost,
-    @Nullable Figure fewerThan) {}
+    @Nullable Figure fewerThan,
+    @JsonIgnore Bound bound) {}

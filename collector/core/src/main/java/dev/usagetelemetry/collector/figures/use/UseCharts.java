@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
+import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.figures.fields.Totals;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
@@ -69,7 +70,7 @@ public final class UseCharts {
       addLines(
           SUM + field.column(),
           headings.of(field) + ", summed",
-          Words.sentences(field.about(), whose, precision()),
+          field.about(),
           List.of(field),
           sums);
     }
@@ -117,6 +118,11 @@ public final class UseCharts {
     var all =
         new FeatureShares(
             reporters, features.stream().map(Feature::of).toList(), List.of(active.week()));
+    var isLowerBound =
+        reporters.counts().nodes() == Counted.SERVERS
+            ? active.week().byIds().size() > 1
+            : IntStream.range(0, features.size())
+                .anyMatch(at -> all.users().isLowerBound(at, active.week()));
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
@@ -134,7 +140,8 @@ public final class UseCharts {
                 share.percentAtMost(),
                 sum.map(each -> each.atLeast(threshold)).orElse(null),
                 sum.map(each -> each.atMost(threshold)).orElse(null),
-                share.fewerThan());
+                share.fewerThan(),
+                isLowerBound ? Bound.LOWER : Bound.EXACT);
         uses.add(use);
         if (share.isUnknown()) {
           continue;
@@ -150,9 +157,6 @@ public final class UseCharts {
       }
     }
     if (!shares.isEmpty()) {
-      var isLowerBound =
-          IntStream.range(0, features.size())
-              .anyMatch(at -> all.users().isLowerBound(at, active.week()));
       var words =
           Words.sentences(
               "Share of the %s that used a feature at least once %s"
@@ -160,7 +164,8 @@ public final class UseCharts {
               isLowerBound
                   ? "Ids do not link all of these days, so it is the most that were seen at a time"
                   : "",
-              "The uses are those on " + day + ", scaled to 24 hours",
+              "The uses are those on " + day,
+              UseRate.WORDS,
               whose);
       charts.add(
           Chart.ofShares(
@@ -190,19 +195,19 @@ public final class UseCharts {
           var title = first.isListed() ? headings.ofSection(key) : headings.of(first);
           addLines(
               USES + key,
-              title + ", uses a day",
-              Words.sentences(first.about(), whose, precision()),
+              title + ", estimated uses a day",
+              Words.sentences(first.about(), UseRate.WORDS),
               fields,
               sums);
         });
   }
 
-  private String precision() {
-    return threshold.hidesNothing() ? "" : "Rounded to two digits";
-  }
-
   private void addLines(
-      String id, String title, String words, List<SchemaField> fields, DailySums sums) {
+      String id, String title, String about, List<SchemaField> fields, DailySums sums) {
+    var digits = threshold.hidesNothing() ? "" : "Rounded to two digits";
+    var bound =
+        sums.hasRange(fields, threshold) ? "At least this many, since some agents round down" : "";
+    var words = Words.sentences(about, whose, digits, bound);
     var rows = sums.rows(fields, threshold);
     var header = new ArrayList<>(List.of("day"));
     fields.forEach(field -> header.add(field.path().get(field.path().size() - 1)));

@@ -16,7 +16,7 @@ public final class UseExport {
   private static final Metric FEATURE_USERS_PERCENT =
       new Metric(
           "feature_users_percent",
-          "The users of a feature as a share of those that count its uses");
+          "The users of a feature as a share of those that count its uses; at least this share if ids have changed that week or are missing");
   private static final Metric FEATURE_USERS_PERCENT_AT_MOST =
       new Metric(
           "feature_users_percent_at_most",
@@ -26,7 +26,9 @@ public final class UseExport {
           "feature_users_fewer_than",
           "The number that a feature's users stay below, if they are too few to be shown");
   private static final Metric FEATURE_USES_PER_DAY =
-      new Metric("feature_uses_per_day", "Uses of a feature on that day, over the whole fleet");
+      new Metric(
+          "feature_uses_per_day",
+          "Estimated uses of a feature a day, over the whole fleet; either bound may be too high or too low");
 
   private static final Table USES =
       new Table(
@@ -41,7 +43,7 @@ public final class UseExport {
                   "'installations', or 'nodes' if messages do not tell which belong together"),
               new Column("users", "BIGINT", "those that use it at all"),
               new Column("percent", "DOUBLE", "the same as a share"),
-              new Column("per_day", "BIGINT", "uses on the last day, over the whole fleet"),
+              new Column("per_day", "BIGINT", "estimated uses of the fleet on the last day"),
               new Column(
                   "per_day_at_most", "BIGINT", "if coarse messages have rounded their counts"),
               new Column("fewer_than", "BIGINT", "in place of a number that is hidden"),

@@ -25,7 +25,6 @@ public final class VersionCharts {
 
   private final VersionCounts versions;
 
-  private final List<Release> releases;
   private final LocalDate day;
   private final Threshold threshold;
 
@@ -33,7 +32,7 @@ public final class VersionCharts {
   public VersionCharts(VersionCounts versions, LocalDate day, Threshold threshold) {
     this.threshold = threshold;
     this.versions = versions;
-    this.releases = versions.releases();
+
     this.day = day;
   }
 
@@ -44,10 +43,15 @@ public final class VersionCharts {
   public Optional<Chart> spread() {
     var shown = versions.names();
     var dated =
-        releases.stream()
+        versions.releases().stream()
             .filter(release -> release.date() != null && shown.contains(release.version()))
             .toList();
-    return dated.isEmpty() ? Optional.empty() : Optional.of(spread(dated));
+    // A public page blames small groups for an empty chart, which is wrong if all releases are old.
+    var oldest = versions.days().get(0).minusDays(MAX_DAYS);
+    var areOld = dated.stream().allMatch(each -> oldest.isAfter(each.date()));
+    return dated.isEmpty() || (areOld && !threshold.hidesNothing())
+        ? Optional.empty()
+        : Optional.of(spread(dated));
   }
 
   public Chart now() {
@@ -67,18 +71,6 @@ public final class VersionCharts {
     var row = Row.named(release.version()).with(share.count()).with(share.percent());
     return new Chart.Share(
         row.withDate(release.date()).withDate(release.supportEnds()), share.percentAtMost());
-  }
-
-  /**
-   * Returns a sentence on why some daily numbers are approximate, or an empty string if all are
-   * exact.
-   */
-  private String precision() {
-    var days = versions.days().stream().map(versions::on);
-    return days.filter(nodes -> !nodes.isExact())
-        .findAny()
-        .map(nodes -> Words.precision(nodes, threshold))
-        .orElse("");
   }
 
   private Chart spread(List<Release> dated) {
@@ -103,8 +95,7 @@ public final class VersionCharts {
         "How fast releases spread",
         Words.sentences(
             "Percent of all nodes, short-lived ones included, that ran a version, by the days since its release",
-            precision(),
-            precision().isEmpty() ? "" : "A day is a gap if it could be more than 5 points off"),
+            threshold.hidesNothing() ? "" : "A day is a gap if it could be more than 5 points off"),
         Kind.CURVE,
         header,
         rows);
@@ -122,19 +113,24 @@ public final class VersionCharts {
 
   public Chart overTime() {
     var names = versions.names();
-    var rows =
-        Row.daily(
-            versions.days(),
-            names,
-            (day, name) -> Optional.ofNullable(versions.on(day).count(name)));
+    var rows = new ArrayList<Row>();
+    for (var date : versions.days()) {
+      var row = Row.named(date.toString());
+      for (var name : names) {
+        row = row.with(versions.on(date).count(name));
+      }
+      rows.add(row);
+    }
     var header = new ArrayList<>(List.of("day"));
     header.addAll(names);
+    var approximate = versions.days().stream().map(versions::on).filter(each -> !each.isExact());
     return new Chart(
         "versions",
         "Versions over time",
         Words.sentences(
             "Which versions the nodes ran each day, short-lived ones included. Rare versions are in \"other\"",
-            precision()),
+            approximate.findAny().map(nodes -> Words.precision(nodes, threshold)).orElse(""),
+            Words.gaps(threshold)),
         Kind.STACK,
         header,
         rows);

@@ -16,7 +16,6 @@ import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,7 +98,7 @@ public final class VersionCounts {
     // colors.
     var frequent = threshold.breakdown(running).labels().stream().limit(MAX_BARS_IF_EXACT).toList();
     this.now = on(shown.to()).next(group(running, threshold.hidesNothing() ? frequent : named));
-    this.names = named.stream().filter(this::isShown).toList();
+    this.names = named.stream().filter(name -> isShown(name) || now.count(name) != null).toList();
   }
 
   static boolean isVersion(String name) {
@@ -166,11 +165,7 @@ public final class VersionCounts {
 
   /** Returns the versions that are shown on any day, the most frequent first and "other" last. */
   List<String> names() {
-    var all = new ArrayList<>(names);
-    if (isShown(Grouping.OTHER)) {
-      all.add(Grouping.OTHER);
-    }
-    return all;
+    return Stream.concat(names.stream(), Stream.of(Grouping.OTHER)).filter(this::isShown).toList();
   }
 
   /**
@@ -260,7 +255,7 @@ public final class VersionCounts {
         .orElse("version IS NULL");
   }
 
-  /** Returns the versions that the charts over time show, the newest first. */
+  /** Returns the versions that the charts name, the newest first. */
   public List<String> inOrder() {
     return names.stream()
         .filter(VersionCounts::isVersion)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.KnownComponents;
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.store.Archive;
@@ -80,7 +81,7 @@ class ArchivedDaysTest {
   }
 
   private static Figures figures(JobMq product, int minGroup) throws Exception {
-    return product.figures(new PublicationPolicy(new Threshold(minGroup), null), JobMq.TODAY);
+    return product.figures(Policies.of(new Threshold(minGroup)), JobMq.TODAY);
   }
 
   private static List<String> messages(int from, int to, String version) {

@@ -2,9 +2,9 @@ package dev.usagetelemetry.collector.figures.fields;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
@@ -72,7 +72,7 @@ class CrossesTest {
               connection,
               "SELECT i < 55 AS flag, if(i < 50, 2, 1) AS version, NULL::INTEGER AS _slot, 1 AS _share FROM range(100) t(i)");
       var divisions = List.of(VERSION, FLAG);
-      var policy = new PublicationPolicy(new Threshold(minGroup), null, List.of(field), false);
+      var policy = Policies.of(new Threshold(minGroup), List.of(field), false);
       return new Crosses(policy, divisions, nodes).charts();
     }
   }
