@@ -19,7 +19,7 @@ public final class ProfileDraft {
   private static final String TEMPLATE =
       """
       // A draft from the class files. Correct the name, delete the fields that you do not need,
-      // and describe the others in "about". The command "members" lists more values.
+      // and describe the others in "about". "members CLASS --classpath JARS" lists more values.
       {
         "id": "%s",
         "product": "%s",
