@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.scheduling.concurrent.ThreadPoolExecutorFactoryBean;
 
 /** A Spring context with each kind of bean. A line on standard input uses the lazy ones. */
 public class Beans {
@@ -63,6 +64,7 @@ public class Beans {
   }
 
   @Bean
+  @Primary
   FactoryBean<Made> made() {
     return new FactoryBean<>() {
       @Override
@@ -75,6 +77,16 @@ public class Beans {
         return Made.class;
       }
     };
+  }
+
+  @Bean
+  Made switchedOff() {
+    return null;
+  }
+
+  @Bean
+  ThreadPoolExecutorFactoryBean pool() {
+    return new ThreadPoolExecutorFactoryBean();
   }
 
   static void serve(ApplicationContext context) {

@@ -35,6 +35,7 @@ class SpringBeansIT {
           "parent": { "number": "spring.getBean(class(beans.Beans$OfParent)).size" },
           "parentByName": { "number": "spring.getBean('ofParent').size" },
           "provided": { "number": "spring.getBeanProvider(class(beans.Beans$OfParent)).getObject().size" },
+          "pool": { "flag": "spring.getBean('pool') is java.util.concurrent.ThreadPoolExecutor" },
           "lazy": { "number": "spring.getBean('lazy').getSize()" },
           "lazyProxied": { "number": "spring.getBean('lazyProxied').getSize()" },
           "made": { "number": "spring.getBean(class(beans.Beans$Made)).part.size" },
@@ -45,7 +46,7 @@ class SpringBeansIT {
       """;
 
   private static final String AT_THE_START =
-      "primary:1,alias:1,proxied:2,parent:3,parentByName:3,provided:3";
+      "primary:1,alias:1,proxied:2,parent:3,parentByName:3,provided:3,pool:true";
 
   @TempDir Path directory;
 

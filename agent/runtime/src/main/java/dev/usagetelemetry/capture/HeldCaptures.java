@@ -103,7 +103,10 @@ final class HeldCaptures {
   private synchronized void keepServer(Hook hook, Class<?> woven, Object server) {
     applicationStarts.note(server, CustomLoaders.ownerOf(server, woven));
     var earlier = beforeStop.get(hook.slot());
-    if (earlier != null && earlier.isOfServer(server)) {
+    // A program that only replaces its listener, and creates nothing else, is still the same
+    // server.
+    var isOnlyNewListener = hook.effect() == Effect.KEEP_ALL && current.isEmpty();
+    if (earlier != null && (earlier.isOfServer(server) || isOnlyNewListener)) {
       restoreCapturesBeforeStop();
     }
     var reported = objects.peek(hook.slot());

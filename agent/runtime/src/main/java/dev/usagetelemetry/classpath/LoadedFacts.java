@@ -62,11 +62,16 @@ public final class LoadedFacts {
   public @Nullable String resource(Class<?> near, String path, String key, JvmClasses jvm) {
     var name = path + "\n" + key;
     var known = remembered.get(near).get(name);
-    if (known != null) {
+    var url = ClassPathFacts.findResource(near, path);
+    // A file outside a jar may be a configuration that the server reads again, so a remembered
+    // value counts only as long as that file agrees.
+    if (known != null && (url == null || !url.getProtocol().equals("file"))) {
       return known;
     }
-    var url = ClassPathFacts.findResource(near, path);
     var value = ClassPathFacts.resource(near, path, key);
+    if (known != null) {
+      return known.equals(value) ? known : null;
+    }
     var file = url == null ? null : ChangedFiles.behind(url);
     if (file != null
         && (hasChanged(file, near, value)
@@ -74,8 +79,7 @@ public final class LoadedFacts {
                 && hasOtherVersionOnDisk(near, jvm)))) {
       return null;
     }
-    // A file outside a jar may be a configuration that the server reads again.
-    return url == null || url.getProtocol().equals("file") ? value : remember(near, name, value);
+    return remember(near, name, value);
   }
 
   /**

@@ -20,6 +20,15 @@ public final class SpringBeans {
   private static final String SCOPED_PROXY = "org.springframework.aop.scope.ScopedProxyFactoryBean";
   private static final String NULL_BEAN = "org.springframework.beans.factory.support.NullBean";
 
+  /** The base classes of Spring's factory beans that make their object during the start. */
+  private static final List<String> EAGER_FACTORIES =
+      List.of(
+          "org.springframework.beans.factory.config.AbstractFactoryBean",
+          "org.springframework.beans.factory.config.PropertiesFactoryBean",
+          "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean",
+          "org.springframework.scheduling.concurrent.ExecutorConfigurationSupport",
+          "org.springframework.scheduling.quartz.SchedulerFactoryBean");
+
   /** Before a bean's name, this asks for its factory bean instead of what that factory makes. */
   private static final String FACTORY_PREFIX = "&";
 
@@ -74,9 +83,16 @@ public final class SpringBeans {
       var target = members.field(bean, "targetBeanName");
       return is("containsSingleton", target) ? members.call(bean, "getObject") : null;
     } else if (bean != null && !wantsFactory && Types.isInstance(bean, FACTORY_BEAN)) {
-      bean = call("getCachedObjectForFactoryBean", name);
+      var made = call("getCachedObjectForFactoryBean", name);
+      bean = made == null && isEager(bean) ? members.call(bean, "getObject") : made;
     }
-    return bean == null || Types.isInstance(bean, NULL_BEAN) ? null : bean;
+    return isNullBean(bean) ? null : bean;
+  }
+
+  /** Returns whether a factory bean has made its one object already, though nobody has asked. */
+  private boolean isEager(Object factoryBean) {
+    return EAGER_FACTORIES.stream().anyMatch(type -> Types.isInstance(factoryBean, type))
+        && Boolean.TRUE.equals(members.call(factoryBean, "isSingleton"));
   }
 
   private @Nullable Object ofType(Class<?> type) {
@@ -116,12 +132,18 @@ public final class SpringBeans {
     var beans = new LinkedHashMap<String, Object>();
     for (var name : names) {
       var bean = named(name);
-      if (bean == null) {
+      if (bean != null) {
+        beans.put(name, bean);
+      } else if (!isNullBean(call("getSingleton", name))) {
         return null;
       }
-      beans.put(name, bean);
     }
     return beans;
+  }
+
+  /** Returns whether this is Spring's stand-in for the null that a bean's method has returned. */
+  private static boolean isNullBean(@Nullable Object bean) {
+    return bean != null && Types.isInstance(bean, NULL_BEAN);
   }
 
   private boolean allExist(Class<?> type) {

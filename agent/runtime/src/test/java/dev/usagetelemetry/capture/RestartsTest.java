@@ -103,6 +103,18 @@ class RestartsTest {
   }
 
   @Test
+  void a_server_that_only_replaces_its_listener_keeps_its_options() {
+    var kept = new Object[] {new Object()};
+    var options = capture("options", kept[0]);
+    close(capture("listeners", new Object()));
+    capture("listeners", new Object());
+
+    kept[0] = null;
+
+    assertThat(survives(options)).isTrue();
+  }
+
+  @Test
   void hooks_that_fire_again_list_no_classes_even_beside_a_plug_in() {
     var listings = new AtomicInteger();
     retention =
