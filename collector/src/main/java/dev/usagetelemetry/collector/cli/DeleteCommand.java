@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.cli;
 
+import dev.usagetelemetry.collector.deletion.AffectedFile;
+import dev.usagetelemetry.collector.deletion.Deletion;
+import dev.usagetelemetry.collector.deletion.Selection;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.schema.DeletedFields;
 import dev.usagetelemetry.collector.schema.NamedSchema;
-import dev.usagetelemetry.collector.store.AffectedFile;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.Deletion;
-import dev.usagetelemetry.collector.store.KeptSchemas;
-import dev.usagetelemetry.collector.store.Selection;
 import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

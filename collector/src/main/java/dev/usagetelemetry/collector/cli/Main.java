@@ -3,7 +3,7 @@ package dev.usagetelemetry.collector.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.usagetelemetry.collector.store.LibraryLoader;
+import dev.usagetelemetry.collector.duckdb.LibraryLoader;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

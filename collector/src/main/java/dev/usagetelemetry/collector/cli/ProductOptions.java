@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.cli;
 
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.KeptSchemas;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;

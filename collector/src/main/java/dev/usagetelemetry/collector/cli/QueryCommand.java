@@ -2,14 +2,14 @@ package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.query.Query;
 import dev.usagetelemetry.collector.query.ReadyQuery;
 import dev.usagetelemetry.collector.query.ResultTable;
 import dev.usagetelemetry.collector.query.TableList;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.KeptSchemas;
 import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.io.IOException;
 import java.nio.file.Path;

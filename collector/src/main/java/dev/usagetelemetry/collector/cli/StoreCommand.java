@@ -8,7 +8,7 @@ import dev.usagetelemetry.collector.server.Collector;
 import dev.usagetelemetry.collector.server.Documents;
 import dev.usagetelemetry.collector.server.Listening;
 import dev.usagetelemetry.collector.store.DayWriter;
-import dev.usagetelemetry.collector.store.TopicFolder;
+import dev.usagetelemetry.collector.topic.TopicFolder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;

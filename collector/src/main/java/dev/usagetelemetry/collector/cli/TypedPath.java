@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.cli;
 
-import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DataFolder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.population.DaySpan;
-import dev.usagetelemetry.collector.store.DuckDb;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;

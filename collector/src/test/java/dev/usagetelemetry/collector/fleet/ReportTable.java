@@ -2,8 +2,8 @@ package dev.usagetelemetry.collector.fleet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.suppression.Threshold;

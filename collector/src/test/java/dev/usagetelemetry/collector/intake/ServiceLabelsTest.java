@@ -4,10 +4,10 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
-import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Rows;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.BadInputs;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.FolderText;
 import dev.usagetelemetry.collector.store.StoredMessage;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@ package dev.usagetelemetry.collector.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.BadInputs;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.DuckDb;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

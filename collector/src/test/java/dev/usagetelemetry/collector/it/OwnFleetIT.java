@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.FolderText;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package dev.usagetelemetry.collector.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.store.DataFolder;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.store.DayWriter;
 import dev.usagetelemetry.collector.store.StoredMessage;
-import dev.usagetelemetry.collector.store.TopicFolder;
 import dev.usagetelemetry.collector.store.TopicPosition;
 import dev.usagetelemetry.collector.store.TopicRecord;
+import dev.usagetelemetry.collector.topic.TopicFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.store.Archive;
-import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.store.DayFiles;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

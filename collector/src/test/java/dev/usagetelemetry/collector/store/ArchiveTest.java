@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.HandTurnedClock;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.HandTurnedClock;
+import dev.usagetelemetry.collector.deletion.Deletion;
+import dev.usagetelemetry.collector.deletion.Selection;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.topic.TopicFolder;
+import dev.usagetelemetry.collector.topic.TopicOffsets;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,11 @@ package dev.usagetelemetry.collector.store;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.deletion.Deletion;
+import dev.usagetelemetry.collector.deletion.Selection;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.schema.DeletedFields;
 import java.io.IOException;
 import java.nio.file.Files;

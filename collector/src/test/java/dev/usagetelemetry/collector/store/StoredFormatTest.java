@@ -3,6 +3,8 @@ package dev.usagetelemetry.collector.store;
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.BadInputs;
 import java.nio.file.Path;
 import java.time.LocalDate;

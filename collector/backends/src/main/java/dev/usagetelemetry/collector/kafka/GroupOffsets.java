@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.kafka;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.store.NotStored;
-import dev.usagetelemetry.collector.store.TopicOffsets;
 import dev.usagetelemetry.collector.store.TopicPosition;
-import dev.usagetelemetry.collector.store.TopicStore;
+import dev.usagetelemetry.collector.topic.TopicOffsets;
+import dev.usagetelemetry.collector.topic.TopicStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

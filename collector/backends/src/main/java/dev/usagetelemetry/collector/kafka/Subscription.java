@@ -8,7 +8,7 @@ import dev.usagetelemetry.collector.store.RefusedCounts;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.store.TopicPosition;
 import dev.usagetelemetry.collector.store.TopicRecord;
-import dev.usagetelemetry.collector.store.TopicStore;
+import dev.usagetelemetry.collector.topic.TopicStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;

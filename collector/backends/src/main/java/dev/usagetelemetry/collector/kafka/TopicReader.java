@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.kafka;
 
 import dev.usagetelemetry.collector.store.NotStored;
-import dev.usagetelemetry.collector.store.TopicStore;
+import dev.usagetelemetry.collector.topic.TopicStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.usagetelemetry.collector.store.DayStore;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.store.TopicRecord;
-import dev.usagetelemetry.collector.store.TopicStore;
+import dev.usagetelemetry.collector.topic.TopicStore;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.days.ArchivedDays;
 import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
@@ -11,12 +12,11 @@ import dev.usagetelemetry.collector.figures.losses.DayNotes;
 import dev.usagetelemetry.collector.figures.losses.FieldNotes;
 import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.figures.services.ServicesMaker;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.DuckDb;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.LocalDate;

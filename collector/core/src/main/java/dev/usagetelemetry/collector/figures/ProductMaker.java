@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Headline;
@@ -37,7 +38,6 @@ import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Survey;

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Precision;
 import java.util.List;
 import java.util.Set;

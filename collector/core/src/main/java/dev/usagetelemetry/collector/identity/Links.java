@@ -2,8 +2,8 @@ package dev.usagetelemetry.collector.identity;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.SqlTemplate;
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.PackedDays;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.identity;
 
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.duckdb.Rows;
 import dev.usagetelemetry.collector.schema.Leaders;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Rows;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;

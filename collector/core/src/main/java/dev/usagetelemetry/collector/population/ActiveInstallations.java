@@ -2,11 +2,11 @@ package dev.usagetelemetry.collector.population;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import dev.usagetelemetry.collector.identity.Links;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.population;
 
-import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;

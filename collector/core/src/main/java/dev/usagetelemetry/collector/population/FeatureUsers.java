@@ -3,11 +3,11 @@ package dev.usagetelemetry.collector.population;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
+import dev.usagetelemetry.collector.duckdb.ExpressionChunk;
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import dev.usagetelemetry.collector.identity.Links;
 import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
-import dev.usagetelemetry.collector.store.ExpressionChunk;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;

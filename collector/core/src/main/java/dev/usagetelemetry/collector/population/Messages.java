@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.population;
 
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import dev.usagetelemetry.collector.identity.Links;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.store.ServiceColumns;
-import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;

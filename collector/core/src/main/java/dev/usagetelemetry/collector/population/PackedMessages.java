@@ -2,11 +2,11 @@ package dev.usagetelemetry.collector.population;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.identity.MessageView;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.PackedDays;
-import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.population;
 
-import dev.usagetelemetry.collector.store.SqlTemplate;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.population;
 
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import dev.usagetelemetry.collector.identity.Links;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.SqlTemplate;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.LocalDate;

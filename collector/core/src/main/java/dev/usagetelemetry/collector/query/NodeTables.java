@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.figures.chart.Table.Column;
 import dev.usagetelemetry.collector.identity.NodeIdentity;
@@ -8,7 +9,6 @@ import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.PackedDays;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.release;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.usagetelemetry.collector.suppression.Ternary;
+import dev.usagetelemetry.collector.logic.Ternary;
 import java.util.Locale;
 
 /** Whether a version still gets fixes. */

@@ -1,5 +1,10 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.NativeLibrary;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.Disk;
+import dev.usagetelemetry.collector.folder.DiskFull;
+import dev.usagetelemetry.collector.folder.Expiry;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Tracks Parquet files that cannot be read. They are searched for only after a query has failed,
  * and a restored file is used again.
  */
-final class DamagedFiles {
+public final class DamagedFiles {
   private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
 
   /** Matches DuckDB errors that are caused by the query or the machine, not by a damaged file. */
@@ -34,14 +36,14 @@ final class DamagedFiles {
     this.spill = spill;
   }
 
-  static boolean mayExplain(Throwable failure) {
+  public static boolean mayExplain(Throwable failure) {
     var cause = failure.getCause();
     return failure instanceof SQLException
         ? !NO_DAMAGE.matcher(String.valueOf(failure.getMessage())).find()
         : cause != null && mayExplain(cause);
   }
 
-  static boolean isIntact(Connection connection, Path file) throws SQLException {
+  public static boolean isIntact(Connection connection, Path file) throws SQLException {
     try {
       Rows.of(connection, "SELECT max(hash(*COLUMNS(*))) FROM " + DuckDb.messages(List.of(file)));
       return true;

@@ -1,5 +1,10 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.DurableFile;
+import dev.usagetelemetry.collector.folder.Ownership;
+import dev.usagetelemetry.collector.folder.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +67,7 @@ public final class DayFile {
   }
 
   /** Opens a DuckDB file for writing, and repairs its write-ahead log if necessary. */
-  static DuckDBConnection write(Path file, Path spill) throws SQLException {
+  public static DuckDBConnection write(Path file, Path spill) throws SQLException {
     return repairing(file, Level.WARN, () -> DuckDb.file(file, spill));
   }
 
@@ -78,7 +83,7 @@ public final class DayFile {
    * Opens a DuckDB file read-only without changing it. A damaged write-ahead log is repaired in a
    * temporary copy.
    */
-  static DuckDBConnection read(Path file, Path spill) throws SQLException {
+  public static DuckDBConnection read(Path file, Path spill) throws SQLException {
     try {
       return DuckDb.readOnly(file, spill);
     } catch (SQLException failure) {
@@ -125,7 +130,7 @@ public final class DayFile {
     }
   }
 
-  static Path log(Path file) {
+  public static Path log(Path file) {
     return Path.of(file + ".wal");
   }
 
@@ -135,7 +140,7 @@ public final class DayFile {
   }
 
   /** Returns whether opening a DuckDB file failed because the file is beyond repair. */
-  static boolean isDamaged(SQLException failure) {
+  public static boolean isDamaged(SQLException failure) {
     return DAMAGED_FILE.matcher(String.valueOf(failure.getMessage())).find();
   }
 
@@ -193,7 +198,7 @@ public final class DayFile {
    * Renames a DuckDB file to {@code *.damaged} if the failure shows that it is beyond repair, and
    * returns whether it did.
    */
-  static boolean trySetAside(Path file, SQLException failure) {
+  public static boolean trySetAside(Path file, SQLException failure) {
     if (!isDamaged(failure)) {
       return false;
     }

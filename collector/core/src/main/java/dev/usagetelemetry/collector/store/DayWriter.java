@@ -2,6 +2,8 @@ package dev.usagetelemetry.collector.store;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.Disk;
 import java.io.Closeable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +29,7 @@ public final class DayWriter implements AutoCloseable {
     this.data = data;
   }
 
-  interface Write {
+  public interface Write {
     void to(OpenDay day) throws SQLException;
   }
 
@@ -35,7 +37,7 @@ public final class DayWriter implements AutoCloseable {
    * Runs {@code write} on the day's DuckDB file. A failure closes the file, because DuckDB then
    * needs a new connection.
    */
-  synchronized void write(LocalDate day, Write write) throws SQLException {
+  public synchronized void write(LocalDate day, Write write) throws SQLException {
     if (day.equals(reserved)) {
       throw new SQLException(day + " is being packed");
     }
@@ -55,7 +57,7 @@ public final class DayWriter implements AutoCloseable {
    * Returns whether somebody has removed or replaced the open DuckDB file. If so, logs a warning
    * and closes the file.
    */
-  synchronized boolean closeIfFileLost() {
+  public synchronized boolean closeIfFileLost() {
     if (open == null || open.isInPlace()) {
       return false;
     }
@@ -71,7 +73,7 @@ public final class DayWriter implements AutoCloseable {
   }
 
   /** Returns a new connection to a day's DuckDB file, for a reader in this process. */
-  synchronized Connection connect(LocalDate day, LocalDate today) throws SQLException {
+  public synchronized Connection connect(LocalDate day, LocalDate today) throws SQLException {
     if (isOpen(day)) {
       return requireNonNull(open).newConnection();
     }
@@ -102,7 +104,7 @@ public final class DayWriter implements AutoCloseable {
    * Closes the open DuckDB file unless it is today's. Other processes cannot read an open file, and
    * on a quiet night no new message would make the writer switch files.
    */
-  synchronized void closeUnless(LocalDate today) {
+  public synchronized void closeUnless(LocalDate today) {
     if (!isOpen(today)) {
       close();
     }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Era;
 import dev.usagetelemetry.collector.schema.Product;

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.store;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

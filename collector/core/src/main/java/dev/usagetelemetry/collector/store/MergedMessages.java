@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
 import dev.usagetelemetry.collector.schema.Product;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -26,10 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>Each row lists the fingerprints (hashes) of its messages. So a message counts once, even if a
  * sender, a replay of the Kafka topic or a second conversion after a crash repeats it.
  */
-final class MergedMessages {
+public final class MergedMessages {
 
   /** The Parquet column that lists the fingerprints (hashes) of the messages merged into a row. */
-  static final String FINGERPRINTS = "_messages";
+  public static final String FINGERPRINTS = "_messages";
 
   /**
    * SQL for a message's fingerprint: the first 32 bits of the MD5 of its body without the arrival
@@ -142,7 +144,7 @@ final class MergedMessages {
    * Returns an SQL FROM item for the rows of a Parquet file. It computes the column {@link
    * Precision#COARSE} (whether numbers may be rounded) if the file lacks it.
    */
-  static String rows(Connection connection, Path file) throws SQLException {
+  public static String rows(Connection connection, Path file) throws SQLException {
     var stored = DuckDb.messages(List.of(file));
     var columns = DuckDb.columns(connection, stored).keySet();
     return columns.contains(Precision.COARSE)

@@ -1,5 +1,8 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.NativeLibrary;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.Disk;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;

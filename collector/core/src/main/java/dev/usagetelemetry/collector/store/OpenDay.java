@@ -2,6 +2,8 @@ package dev.usagetelemetry.collector.store;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.DeletedFieldsFile;
 import dev.usagetelemetry.collector.schema.DeletedFields;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import org.duckdb.DuckDBConnection;
 
 /** A day's DuckDB file, open for appending messages. */
-final class OpenDay implements AutoCloseable {
+public final class OpenDay implements AutoCloseable {
 
   /**
    * Creates the table of messages. The compression is fixed, because DuckDB would otherwise try
@@ -68,7 +70,8 @@ final class OpenDay implements AutoCloseable {
   /**
    * Opens {@code file} in place of the day's usual DuckDB file, without taking the writing lock.
    */
-  static OpenDay open(DataFolder data, LocalDate day, Path file) throws SQLException, IOException {
+  public static OpenDay open(DataFolder data, LocalDate day, Path file)
+      throws SQLException, IOException {
     var deleted = DeletedFieldsFile.read(data);
     // A full disk can leave an empty file. It never held a message, so it counts as new rather than
     // damaged.
@@ -111,7 +114,7 @@ final class OpenDay implements AutoCloseable {
   /**
    * Stores the messages durably: all or none, because one flush of an appender is one transaction.
    */
-  void append(List<StoredMessage> messages) throws SQLException {
+  public void append(List<StoredMessage> messages) throws SQLException {
     appendRows(messages);
     requireDurable();
   }
@@ -120,7 +123,7 @@ final class OpenDay implements AutoCloseable {
    * Stores messages and the Kafka offsets that follow them in one transaction. After a failure, the
    * caller must close this object.
    */
-  void append(List<StoredMessage> messages, TopicPosition after) throws SQLException {
+  public void append(List<StoredMessage> messages, TopicPosition after) throws SQLException {
     execute("BEGIN");
     if (!hasPositions) {
       execute(TopicPosition.TABLE);
@@ -137,7 +140,7 @@ final class OpenDay implements AutoCloseable {
    * Lowers the Kafka offsets in this day's file to at most {@code limit}. After a failure, the
    * caller must close this object.
    */
-  void limitPosition(TopicPosition limit) throws SQLException {
+  public void limitPosition(TopicPosition limit) throws SQLException {
     var position = TopicPosition.of(connection);
     if (position.exceeds(limit)) {
       execute("BEGIN");

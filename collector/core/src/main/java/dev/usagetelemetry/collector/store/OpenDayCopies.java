@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +19,6 @@ import java.util.function.Consumer;
  * queries read only Parquet. A copy is reused, so that an update converts only the new messages.
  */
 final class OpenDayCopies {
-
-  /** The subfolder of a process's scratch folder that holds the temporary Parquet copies. */
-  static final String FOLDER = "open";
 
   /**
    * The temporary Parquet copy of one day.
@@ -58,7 +57,7 @@ final class OpenDayCopies {
     for (var id : ParquetWriter.products(connection, range)) {
       var product = writer.find(id);
       if (product.isPresent()) {
-        var file = data.scratch().resolve(FOLDER).resolve(id).resolve(day + ".parquet");
+        var file = data.scratch().resolve(DataFolder.COPIES).resolve(id).resolve(day + ".parquet");
         writer.write(
             connection,
             product.get(),
@@ -93,7 +92,7 @@ final class OpenDayCopies {
   void removeOutdated() throws IOException {
     var open = data.openDays();
     copies.keySet().retainAll(open);
-    for (var product : DataFolder.list(data.scratch().resolve(FOLDER))) {
+    for (var product : DataFolder.list(data.scratch().resolve(DataFolder.COPIES))) {
       for (var file : DataFolder.list(product)) {
         if (open.stream().noneMatch(day -> file.endsWith(day + ".parquet"))) {
           Files.deleteIfExists(file);

@@ -3,6 +3,8 @@ package dev.usagetelemetry.collector.store;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
 import dev.usagetelemetry.collector.schema.Era;
 import dev.usagetelemetry.collector.schema.History;
 import dev.usagetelemetry.collector.schema.Product;

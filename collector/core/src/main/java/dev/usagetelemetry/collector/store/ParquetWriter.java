@@ -1,5 +1,9 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.DurableFile;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
@@ -18,7 +22,7 @@ import java.util.Optional;
  * Converts a day's messages from DuckDB to Parquet files, with one row for each node and service
  * label.
  */
-final class ParquetWriter {
+public final class ParquetWriter {
 
   /**
    * The query for a day's Parquet rows: the newly parsed messages, followed by placeholders for the
@@ -64,7 +68,7 @@ final class ParquetWriter {
   private final DataFolder data;
   private final Products products;
 
-  ParquetWriter(DataFolder data, Products products) {
+  public ParquetWriter(DataFolder data, Products products) {
     this.data = data;
     this.products = products;
   }
@@ -75,7 +79,7 @@ final class ParquetWriter {
    *
    * @return the ids of the products that were skipped because they have no schema
    */
-  List<String> pack(LocalDate day) throws SQLException, IOException {
+  public List<String> pack(LocalDate day) throws SQLException, IOException {
     var unknown = new ArrayList<String>();
     try (var connection = DayFile.repairAndRead(data.openDay(day), data.scratch())) {
       for (var id : products(connection, Rows.Range.of(connection, "messages"))) {
@@ -180,7 +184,7 @@ final class ParquetWriter {
    * Writes the given columns of an SQL FROM item to a Parquet file, with the same settings as a
    * day's permanent file.
    */
-  static void write(Connection connection, List<String> columns, String from, Path file)
+  public static void write(Connection connection, List<String> columns, String from, Path file)
       throws SQLException {
     write(
         connection,

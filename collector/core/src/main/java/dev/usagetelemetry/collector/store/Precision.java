@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,7 +17,7 @@ import java.util.Set;
  * @param sentAs the field's JSON path, joined with dots
  * @param type the DuckDB type
  */
-record StoredColumn(String sentAs, String type) {
+public record StoredColumn(String sentAs, String type) {
   static StoredColumn of(List<String> path, Kind kind) {
     return new StoredColumn(
         String.join(".", path), kind == Kind.TIME_SPAN ? "BIGINT" : typeInMessage(path, kind));
@@ -27,7 +28,7 @@ record StoredColumn(String sentAs, String type) {
   }
 
   /** Returns the columns of a Parquet file, each with the name that it has in that file. */
-  static Map<StoredColumn, String> in(Connection connection, Path file) throws SQLException {
+  public static Map<StoredColumn, String> in(Connection connection, Path file) throws SQLException {
     var columns = new LinkedHashMap<StoredColumn, String>();
     DuckDb.columns(connection, DuckDb.messages(List.of(file)))
         .forEach((name, type) -> columns.put(new StoredColumn(sentAs(name), type), name));
@@ -35,7 +36,7 @@ record StoredColumn(String sentAs, String type) {
   }
 
   /** Returns the field's dotted path for a column name, by removing a suffix such as {@code #2}. */
-  static String sentAs(String name) {
+  public static String sentAs(String name) {
     return name.indexOf('#') < 0 ? name : name.replaceFirst("#\\d+$", "");
   }
 

@@ -5,7 +5,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-final class StoredJson {
+public final class StoredJson {
 
   /**
    * A mapper that does not canonicalize keys. The ids of a cluster's members are JSON keys, and
@@ -19,7 +19,7 @@ final class StoredJson {
 
   private StoredJson() {}
 
-  static ObjectNode parse(String body) {
+  public static ObjectNode parse(String body) {
     return JSON.readValue(body, ObjectNode.class);
   }
 }

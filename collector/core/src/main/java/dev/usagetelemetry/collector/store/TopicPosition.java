@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.folder.DataFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -50,12 +52,12 @@ public record TopicPosition(Map<String, Long> next) {
    * Returns whether {@code offset} lies before this position in the partition, so that its message
    * has been read.
    */
-  boolean isPast(String partition, long offset) {
+  public boolean isPast(String partition, long offset) {
     return offset < next.getOrDefault(partition, 0L);
   }
 
   /** Returns a position with the higher of the two offsets for each partition. */
-  TopicPosition with(TopicPosition other) {
+  public TopicPosition with(TopicPosition other) {
     var all = new TreeMap<>(next);
     other.next().forEach((partition, offset) -> all.merge(partition, offset, Math::max));
     return new TopicPosition(all);
@@ -65,7 +67,7 @@ public record TopicPosition(Map<String, Long> next) {
    * Returns this position with each offset capped at the offset in {@code limit}. Partitions that
    * {@code limit} lacks are unchanged.
    */
-  TopicPosition atMost(TopicPosition limit) {
+  public TopicPosition atMost(TopicPosition limit) {
     var lowered = new TreeMap<>(next);
     lowered.replaceAll(
         (partition, offset) -> Math.min(offset, limit.next.getOrDefault(partition, offset)));
@@ -75,11 +77,11 @@ public record TopicPosition(Map<String, Long> next) {
   /**
    * Returns whether any offset is higher than the offset in {@code limit} for the same partition.
    */
-  boolean exceeds(TopicPosition limit) {
+  public boolean exceeds(TopicPosition limit) {
     return !atMost(limit).equals(this);
   }
 
-  List<String> entries() {
+  public List<String> entries() {
     return next.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
   }
 
@@ -88,7 +90,7 @@ public record TopicPosition(Map<String, Long> next) {
    *
    * @param file the file that they came from, for the error message
    */
-  static TopicPosition of(List<String> entries, Path file) throws IOException {
+  public static TopicPosition of(List<String> entries, Path file) throws IOException {
     var next = new TreeMap<String, Long>();
     for (var entry : entries) {
       var parts = ENTRY.matcher(entry);
@@ -101,7 +103,7 @@ public record TopicPosition(Map<String, Long> next) {
   }
 
   /** Reads the Kafka offsets up to which messages have been converted to Parquet files. */
-  static TopicPosition ofPackedDays(DataFolder data) throws IOException {
+  public static TopicPosition ofPackedDays(DataFolder data) throws IOException {
     return of(DataFolder.lines(data.topicPosition()), data.topicPosition());
   }
 
@@ -109,12 +111,12 @@ public record TopicPosition(Map<String, Long> next) {
    * Raises the offsets in {@code topic-position.txt} to at least this position's, so that they do
    * not depend on a day's DuckDB file.
    */
-  void mergeIntoPackedDays(DataFolder data) throws IOException {
+  public void mergeIntoPackedDays(DataFolder data) throws IOException {
     updatePackedDays(data, before -> before.with(this));
   }
 
   /** Lowers the offsets in {@code topic-position.txt} to at most this position's. */
-  void limitPackedDays(DataFolder data) throws IOException {
+  public void limitPackedDays(DataFolder data) throws IOException {
     updatePackedDays(data, before -> before.atMost(this));
   }
 
@@ -135,7 +137,7 @@ public record TopicPosition(Map<String, Long> next) {
    * Reads the Kafka offsets stored in a day's DuckDB file, or returns {@link #NONE} if the day was
    * not filled from Kafka.
    */
-  static TopicPosition of(Connection day) throws SQLException {
+  public static TopicPosition of(Connection day) throws SQLException {
     if (Rows.of(day, "FROM duckdb_tables() SELECT 1 WHERE table_name = 'topic_position'")
         .isEmpty()) {
       return NONE;

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.Unit;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import java.sql.SQLException;
 import java.util.ArrayList;

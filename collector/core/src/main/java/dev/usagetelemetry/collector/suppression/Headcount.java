@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.population.Users;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
 import java.util.Collection;
 

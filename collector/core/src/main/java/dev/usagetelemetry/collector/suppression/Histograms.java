@@ -2,9 +2,9 @@ package dev.usagetelemetry.collector.suppression;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.usagetelemetry.collector.store.ExpressionChunk;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.duckdb.ExpressionChunk;
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

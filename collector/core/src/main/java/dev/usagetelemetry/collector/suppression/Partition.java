@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.logic.Ternary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

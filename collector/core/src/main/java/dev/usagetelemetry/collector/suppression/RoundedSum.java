@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.identity.Rounding;
-import dev.usagetelemetry.collector.store.Records;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 

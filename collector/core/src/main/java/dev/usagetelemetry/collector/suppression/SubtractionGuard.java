@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
-import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
-import dev.usagetelemetry.collector.store.Records;
+import dev.usagetelemetry.collector.duckdb.Records;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import org.jspecify.annotations.Nullable;

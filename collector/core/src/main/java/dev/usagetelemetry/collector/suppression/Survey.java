@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import dev.usagetelemetry.collector.logic.Ternary;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

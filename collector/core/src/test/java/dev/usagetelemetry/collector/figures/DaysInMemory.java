@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.figures;
 
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
 
 /** The view of messages for tests that have them in a table. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.KnownComponents;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;

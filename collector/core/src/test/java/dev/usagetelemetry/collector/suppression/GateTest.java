@@ -173,7 +173,14 @@ class GateTest {
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
-                "java.sql", ROOT + ".store", ROOT + ".estimate", ROOT + ".population"))
+                "java.sql",
+                ROOT + ".duckdb",
+                ROOT + ".folder",
+                ROOT + ".store",
+                ROOT + ".deletion",
+                ROOT + ".topic",
+                ROOT + ".estimate",
+                ROOT + ".population"))
         .check(CLASSES);
   }
 

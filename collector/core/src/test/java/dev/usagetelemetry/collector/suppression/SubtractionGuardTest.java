@@ -2,8 +2,8 @@ package dev.usagetelemetry.collector.suppression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import java.nio.file.Path;
 import java.sql.Connection;

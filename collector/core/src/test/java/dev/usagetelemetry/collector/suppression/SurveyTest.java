@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.suppression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.logic.Ternary;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

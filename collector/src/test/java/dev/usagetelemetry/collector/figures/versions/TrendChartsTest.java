@@ -4,11 +4,11 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.time.LocalDate;

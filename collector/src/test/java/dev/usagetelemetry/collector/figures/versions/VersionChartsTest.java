@@ -4,6 +4,8 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Headline;
@@ -12,8 +14,6 @@ import dev.usagetelemetry.collector.figures.exposure.Stacks;
 import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package dev.usagetelemetry.collector.figures.days;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.folder.DataFolder;
+import dev.usagetelemetry.collector.folder.Summaries;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Days;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DataFolder;
-import dev.usagetelemetry.collector.store.Relation;
-import dev.usagetelemetry.collector.store.Summaries;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -3,12 +3,12 @@ package dev.usagetelemetry.collector.figures.days;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Kind;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.usagetelemetry.collector.figures.days;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.population.Days;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import java.sql.SQLException;
 import java.time.LocalDate;

@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.figures.days;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.ExpressionChunk;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.ExpressionChunk;
-import dev.usagetelemetry.collector.store.Relation;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

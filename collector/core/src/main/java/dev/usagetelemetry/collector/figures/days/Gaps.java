@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.figures.days;
 
+import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DataFolder;
 import dev.usagetelemetry.collector.suppression.Completeness;
 import java.io.IOException;
 import java.io.UncheckedIOException;

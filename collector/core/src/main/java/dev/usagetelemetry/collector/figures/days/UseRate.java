@@ -1,7 +1,7 @@
 package dev.usagetelemetry.collector.figures.days;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
 
 /**
  * Builds SQL for a node's uses per day. A count may cover a day, the first hour after a start, or

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.schema.Headings;
@@ -8,8 +10,6 @@ import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Divisions;
 import dev.usagetelemetry.collector.suppression.Grouping;

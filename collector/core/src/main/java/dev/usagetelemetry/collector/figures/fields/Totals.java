@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.installations.Counted;
@@ -7,7 +8,6 @@ import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
 import dev.usagetelemetry.collector.schema.Unit;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Sum;
 import dev.usagetelemetry.collector.suppression.Threshold;

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
@@ -8,8 +10,6 @@ import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Sum;

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
 import dev.usagetelemetry.collector.population.Messages;
-import dev.usagetelemetry.collector.store.Records;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;

@@ -3,9 +3,9 @@ package dev.usagetelemetry.collector.figures.inventory;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.suppression.Survey;
-import dev.usagetelemetry.collector.suppression.Ternary;
 import java.time.LocalDate;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.usagetelemetry.collector.figures.services;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.days.Components;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.store.ServiceColumns;
 import java.sql.SQLException;
 import java.time.LocalDate;

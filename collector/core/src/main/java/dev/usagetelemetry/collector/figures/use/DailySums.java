@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.use;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.days.UseRate;
@@ -9,7 +10,6 @@ import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.RoundedSum;
 import dev.usagetelemetry.collector.suppression.Sum;

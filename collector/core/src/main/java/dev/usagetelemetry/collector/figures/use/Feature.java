@@ -1,9 +1,9 @@
 package dev.usagetelemetry.collector.figures.use;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.schema.Deprecation;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Eras;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,13 +2,13 @@ package dev.usagetelemetry.collector.figures.use;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.population.Days;
 import dev.usagetelemetry.collector.population.FeatureUsers;
 import dev.usagetelemetry.collector.schema.SchemaField;
-import dev.usagetelemetry.collector.store.DuckDb;
 import dev.usagetelemetry.collector.store.Eras;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Survey;

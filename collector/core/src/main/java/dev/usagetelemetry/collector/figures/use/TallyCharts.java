@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.use;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.chart.Words;
@@ -12,7 +13,6 @@ import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import java.sql.SQLException;

@@ -2,9 +2,9 @@ package dev.usagetelemetry.collector.figures.versions;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.population.Messages;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.collector.figures.versions;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.figures.days.DailyNodes;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
@@ -7,8 +9,6 @@ import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.release.Release;
 import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Product;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Records;
 import dev.usagetelemetry.collector.suppression.Breakdown;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;

@@ -3,10 +3,10 @@ package dev.usagetelemetry.collector.figures.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.store.DuckDb;
-import dev.usagetelemetry.collector.store.Relation;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
 import dev.usagetelemetry.collector.suppression.Headcount;

@@ -1,0 +1,101 @@
+package dev.usagetelemetry.collector.duckdb;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
+
+/** Opens DuckDB with limited memory and threads, and keeps it from downloading extensions. */
+public final class DuckDb {
+
+  /**
+   * The storage format of new DuckDB files. It is old so that older DuckDB tools can read them; a
+   * newer format would gain nothing.
+   */
+  private static final String OLDEST_READER = "v1.2.0";
+
+  /**
+   * A table with more columns than this counts as wide, as when a field has hundreds of counters.
+   */
+  public static final int MANY_COLUMNS = 200;
+
+  private DuckDb() {}
+
+  /** Opens an in-memory database that spills to the given folder. */
+  public static DuckDBConnection inMemory(Path spill) throws SQLException {
+    return connect("jdbc:duckdb:", "768MB", spill, false);
+  }
+
+  public static DuckDBConnection file(Path file, Path spill) throws SQLException {
+    return connect("jdbc:duckdb:" + file, "256MB", spill, false);
+  }
+
+  public static DuckDBConnection readOnly(Path file, Path spill) throws SQLException {
+    return connect("jdbc:duckdb:" + file, "512MB", spill, true);
+  }
+
+  private static DuckDBConnection connect(String url, String memory, Path spill, boolean readOnly)
+      throws SQLException {
+    NativeLibrary.load(spill);
+    var settings = new Properties();
+    settings.setProperty("memory_limit", memory);
+    settings.setProperty("threads", "2");
+    settings.setProperty("temp_directory", spill.toString());
+    settings.setProperty("storage_compatibility_version", OLDEST_READER);
+    settings.setProperty("autoinstall_known_extensions", "false");
+    settings.setProperty("duckdb.read_only", String.valueOf(readOnly));
+    return (DuckDBConnection) new DuckDBDriver().connect(url, settings);
+  }
+
+  /**
+   * Tunes DuckDB for Parquet files with this many columns. Above {@link #MANY_COLUMNS}, it turns
+   * off join ordering, which reads the statistics of every column in every file and takes a second
+   * for 15 files of 1,000 columns.
+   */
+  public static void expectColumns(Connection connection, int columns) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(
+          "SET disabled_optimizers = " + quoteLiteral(columns > MANY_COLUMNS ? "join_order" : ""));
+      // Cache Parquet metadata, because many queries open the same files. For wide files, the cache
+      // would take too much memory.
+      statement.execute("SET GLOBAL parquet_metadata_cache = " + (columns <= MANY_COLUMNS));
+    }
+  }
+
+  /**
+   * Returns an SQL FROM item that reads Parquet files. Columns are matched by name, because older
+   * files may lack a column.
+   */
+  public static String messages(List<Path> files) {
+    return files.stream()
+        .map(DuckDb::quoteLiteral)
+        .collect(Collectors.joining(", ", "read_parquet([", "], union_by_name = true)"));
+  }
+
+  /** Returns the type of each column of an SQL FROM item, by column name. */
+  public static Map<String, String> columns(Connection connection, String from)
+      throws SQLException {
+    var columns = new LinkedHashMap<String, String>();
+    try (var statement = connection.createStatement();
+        var rows = statement.executeQuery("DESCRIBE FROM " + from)) {
+      while (rows.next()) {
+        columns.put(rows.getString(1), rows.getString(2));
+      }
+    }
+    return columns;
+  }
+
+  public static String quoteLiteral(Object value) {
+    return "'" + value.toString().replace("'", "''") + "'";
+  }
+
+  public static String quoteIdentifier(String name) {
+    return "\"" + name.replace("\"", "\"\"") + "\"";
+  }
+}
