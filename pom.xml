@@ -22,11 +22,6 @@
     <module>agent/lowering</module>
     <module>agent</module>
     <module>agent/maven-plugin</module>
-    <module>collector/parent</module>
-    <module>collector/core</module>
-    <module>collector/backends</module>
-    <module>collector/fleet</module>
-    <module>collector</module>
     <module>agent-it</module>
   </modules>
 
@@ -366,6 +361,22 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The collector is an add-on. Without its folder, or with -P-collector, Maven builds only the agent. -->
+      <id>collector</id>
+      <activation>
+        <file>
+          <exists>${basedir}/collector/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>collector/parent</module>
+        <module>collector/core</module>
+        <module>collector/backends</module>
+        <module>collector/fleet</module>
+        <module>collector</module>
+      </modules>
+    </profile>
     <profile>
       <!-- -DskipChecks: the same jars, without Spotless, Error Prone and NullAway. -->
       <id>unchecked</id>

@@ -20,6 +20,12 @@ import org.junit.jupiter.api.Test;
 class DocumentLinksTest {
 
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path COLLECTOR = PROJECT.resolve("collector");
+
+  /** The folder of each product. The collector is an add-on, whose folder may be deleted. */
+  private static final List<Path> PRODUCTS =
+      Stream.of(PROJECT, COLLECTOR).filter(Files::exists).toList();
+
   private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```");
 
@@ -40,8 +46,8 @@ class DocumentLinksTest {
   void an_index_leads_to_every_page() throws IOException {
     var unlisted = new HashSet<>(pages());
     unlisted.remove(PROJECT.resolve("README.md"));
-    for (var index : List.of("README.md", "collector/README.md", "CONTRIBUTING.md")) {
-      for (var listed : linkedFrom(PROJECT.resolve(index))) {
+    for (var index : inEachProduct("README.md", "CONTRIBUTING.md")) {
+      for (var listed : linkedFrom(index)) {
         unlisted.remove(listed);
         if (isIndexOfItsFolder(listed)) {
           linkedFrom(listed).stream()
@@ -60,7 +66,8 @@ class DocumentLinksTest {
     var naming = new ArrayList<Path>();
     for (var page : pages()) {
       var isForUsers =
-          page.startsWith(PROJECT.resolve("docs")) || page.startsWith(PROJECT.resolve("collector"));
+          page.equals(COLLECTOR.resolve("README.md"))
+              || inEachProduct("docs").stream().anyMatch(page::startsWith);
       if (isForUsers && testClass.matcher(Files.readString(page)).find()) {
         naming.add(PROJECT.relativize(page));
       }
@@ -70,7 +77,12 @@ class DocumentLinksTest {
 
   /** The README of a folder such as docs/servers lists that folder's pages. */
   private static boolean isIndexOfItsFolder(Path page) {
-    return page.endsWith("README.md") && PROJECT.relativize(page).getNameCount() == 3;
+    var product = page.startsWith(COLLECTOR) ? COLLECTOR : PROJECT;
+    return page.endsWith("README.md") && product.relativize(page).getNameCount() == 3;
+  }
+
+  private static List<Path> inEachProduct(String... names) {
+    return PRODUCTS.stream().flatMap(product -> Stream.of(names).map(product::resolve)).toList();
   }
 
   private static List<Path> linkedFrom(Path page) throws IOException {
@@ -89,11 +101,12 @@ class DocumentLinksTest {
 
   private static List<Path> pages() throws IOException {
     var pages = new ArrayList<Path>();
-    for (var folder : List.of("", "servers", "collector")) {
-      addPages(PROJECT.resolve(folder), 1, pages);
+    addPages(PROJECT.resolve("servers"), 1, pages);
+    for (var folder : PRODUCTS) {
+      addPages(folder, 1, pages);
     }
-    for (var folder : List.of("docs", "collector/docs", "contributing")) {
-      addPages(PROJECT.resolve(folder), 4, pages);
+    for (var folder : inEachProduct("docs", "contributing")) {
+      addPages(folder, 4, pages);
     }
     return pages;
   }
@@ -107,6 +120,9 @@ class DocumentLinksTest {
   private static boolean resolves(Path page, String link) throws IOException {
     var hash = link.indexOf('#');
     var file = hash == 0 ? page : page.resolveSibling(hash < 0 ? link : link.substring(0, hash));
+    if (!PRODUCTS.contains(COLLECTOR) && file.normalize().startsWith(COLLECTOR)) {
+      return true;
+    }
     return Files.exists(file) && (hash < 0 || headings(file).contains(link.substring(hash + 1)));
   }
 

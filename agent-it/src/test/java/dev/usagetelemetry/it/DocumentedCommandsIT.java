@@ -77,7 +77,11 @@ public class DocumentedCommandsIT {
   private static List<FencedBlock> blocks() throws IOException {
     var blocks = FencedBlock.in(Built.documents().resolveSibling("README.md"));
     for (var folder :
-        List.of(Built.documents(), Built.collectorsManual(), Built.contributorsPages())) {
+        List.of(
+            Built.documents(),
+            Built.collectorsManual(),
+            Built.contributorsPages(),
+            Built.collectorsManual().resolveSibling("contributing"))) {
       try (var files = Files.list(folder)) {
         for (var file : files.filter(each -> each.toString().endsWith(".md")).sorted().toList()) {
           if (!PAGES_WITH_THEIR_OWN_TEST.contains(file)) {

@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
  * Decides at which Kafka offsets a store starts to read, and commits its progress to the consumer
  * group. A data folder starts at its own offsets, unless the topic may have been restored to an
  * earlier state. Its commits also list its deletions as metadata, so that they survive the loss of
- * its disk (contributing/decisions/0040).
+ * its disk (collector/contributing/decisions/0040).
  */
 final class GroupOffsets {
 

@@ -25,8 +25,9 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
- * Removes messages or fields from the files of a data folder (contributing/decisions/0035). Each
- * file is replaced atomically, so after a crash, running the deletion again finishes the rest.
+ * Removes messages or fields from the files of a data folder
+ * (collector/contributing/decisions/0035). Each file is replaced atomically, so after a crash,
+ * running the deletion again finishes the rest.
  */
 public final class Deletion {
   /**

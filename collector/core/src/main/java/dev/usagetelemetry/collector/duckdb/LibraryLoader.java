@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A class loader for machines whose temporary folder is read-only or mounted {@code noexec}.
  * DuckDB's driver unpacks its native library there, and a running JVM cannot change that folder.
  * This loader hides the library in the jar, so the driver asks the loader for a file, which is
- * unpacked in the data folder (contributing/decisions/0023).
+ * unpacked in the data folder (collector/contributing/decisions/0023).
  */
 public final class LibraryLoader extends URLClassLoader {
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds SQL expressions for what a single message reveals about the installation (cluster or
- * standalone server) that sent it (contributing/decisions/0022).
+ * standalone server) that sent it (collector/contributing/decisions/0022).
  */
 public final class NodeIdentity {
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects the installations that have reported in the last 7 days, each with the nodes of its
- * latest day (contributing/decisions/0041). Where no id links the days, {@link Cohorts} decides how
- * many installations count.
+ * latest day (collector/contributing/decisions/0041). Where no id links the days, {@link Cohorts}
+ * decides how many installations count.
  *
  * <p>A row is the latest message of a node, with these columns of {@link Messages}: {@code
  * _linked}, {@code _installation}, {@code _weight}, {@code _max_weight}, {@code _slot}, {@code

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * The schemas of a product's known releases, and the fields that each can report
- * (contributing/decisions/0034).
+ * (collector/contributing/decisions/0034).
  */
 public final class History {
   private final List<ReleaseSchema> releases;

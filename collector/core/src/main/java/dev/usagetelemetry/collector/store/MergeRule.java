@@ -19,10 +19,11 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Merges two messages of the same node and day into one (contributing/decisions/0040). The later
- * message wins, except that usage counters and the time they cover add up, the highest peak stays,
- * and a deprecated feature stays used. If both messages have rounded numbers, the larger counter is
- * kept, because a sum would not be one of the rounding steps. The class is not thread-safe.
+ * Merges two messages of the same node and day into one (collector/contributing/decisions/0040).
+ * The later message wins, except that usage counters and the time they cover add up, the highest
+ * peak stays, and a deprecated feature stays used. If both messages have rounded numbers, the
+ * larger counter is kept, because a sum would not be one of the rounding steps. The class is not
+ * thread-safe.
  */
 final class MergeRule {
 

@@ -8,7 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the groups of a chart that have too few installations (contributing/decisions/0029).
+ * Hides the groups of a chart that have too few installations
+ * (collector/contributing/decisions/0029).
  *
  * <p>Small groups are merged into "other". If "other" is still too small, it gets no number. A
  * reader could then compute it from the total, so one large group is blurred: its published number

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
  * Counts the members (nodes, installations or services) that have a property (yes), lack it (no) or
  * cannot be checked (unknown). Instances are immutable.
  *
- * <p>This class alone decides whether an output may say "nobody" (contributing/decisions/0042).
- * That requires at least one member, no unknown member and no missing data. Otherwise a zero is
- * published as unknown.
+ * <p>This class alone decides whether an output may say "nobody"
+ * (collector/contributing/decisions/0042). That requires at least one member, no unknown member and
+ * no missing data. Otherwise a zero is published as unknown.
  */
 public final class Survey {
 

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /**
  * A data folder that is filled from a Kafka topic, and that stores its own offsets together with
- * the messages (contributing/decisions/0040).
+ * the messages (collector/contributing/decisions/0040).
  */
 public final class TopicFolder implements TopicStore {
 
