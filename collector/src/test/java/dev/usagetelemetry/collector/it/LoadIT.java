@@ -14,11 +14,6 @@ class LoadIT {
 
   private static final int MESSAGES = Integer.getInteger("collector.load", 10_000);
 
-  /** Below this, the JVM still compiles most of the time. */
-  private static final int MESSAGES_THAT_TELL = 300_000;
-
-  private static final double A_SECOND = 1_000;
-
   @TempDir Path temporary;
 
   @Test
@@ -37,9 +32,6 @@ class LoadIT {
       System.out.printf(
           "load: %,d messages in %.1f s with the sender's start, %,.0f a second, %.2f CPU-ms each%n",
           MESSAGES, seconds, MESSAGES / seconds, cost / (double) MESSAGES);
-      if (MESSAGES >= MESSAGES_THAT_TELL) {
-        assertThat(MESSAGES / seconds).isGreaterThanOrEqualTo(A_SECOND);
-      }
     }
   }
 }

@@ -68,10 +68,9 @@ class ScaleBenchmark {
           "this jar takes %.2f of that%n", month.processorSeconds() / other.processorSeconds());
     }
 
-    // The times are checked last, so that a slower machine still gets all its figures.
+    // Absolute times depend on the processor, so only ratios within this run are checked.
     assertThat(withCrosses.seconds()).isLessThan(2 * seconds);
     assertThat(month.seconds()).isLessThan(10 * seconds);
-    assertThat(seconds).isLessThanOrEqualTo(30);
   }
 
   /** In one process, as in {@code run}. Yesterday is closed, and today has as many messages. */
