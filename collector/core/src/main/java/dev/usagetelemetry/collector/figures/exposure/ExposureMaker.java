@@ -15,6 +15,7 @@ import dev.usagetelemetry.collector.figures.chart.Uncounted;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.OfAdvisory;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.figures.versions.Stacks;
 import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.population.ActiveInstallations.CountingUnit;
 import dev.usagetelemetry.collector.schema.Products;

@@ -1,4 +1,4 @@
-package dev.usagetelemetry.collector.figures.exposure;
+package dev.usagetelemetry.collector.figures.versions;
 
 import static java.util.Objects.requireNonNull;
 
@@ -128,7 +128,7 @@ public final class Stacks {
             : Map.of(CountingUnit.NODES, nodes, CountingUnit.INSTALLATIONS, installations));
   }
 
-  String product() {
+  public String product() {
     return product;
   }
 
@@ -151,7 +151,7 @@ public final class Stacks {
     return partition(among, question).survey(completeness);
   }
 
-  Partition partition(CountingUnit among, Function<Stack, Ternary> question) {
+  public Partition partition(CountingUnit among, Function<Stack, Ternary> question) {
     return threshold.partition(worstFirst(among, List.copyOf(byAnswer(question).values())));
   }
 
@@ -159,7 +159,7 @@ public final class Stacks {
    * Groups the indexes of the combinations of versions by {@code question}, in the order yes,
    * unknown, no.
    */
-  NavigableMap<Ternary, BitSet> byAnswer(Function<Stack, Ternary> question) {
+  public NavigableMap<Ternary, BitSet> byAnswer(Function<Stack, Ternary> question) {
     var places = new TreeMap<Ternary, BitSet>();
     Stream.of(Ternary.values()).forEach(answer -> places.put(answer, new BitSet()));
     for (var at = 0; at < all.size(); at++) {
@@ -207,7 +207,7 @@ public final class Stacks {
    * Counts the short-lived nodes or installations that run a combination of versions whose index is
    * in {@code stacks}, and none whose index is in {@code worse}.
    */
-  Headcount shortLived(CountingUnit among, BitSet stacks, BitSet worse) {
+  public Headcount shortLived(CountingUnit among, BitSet stacks, BitSet worse) {
     var both = (BitSet) worse.clone();
     both.or(stacks);
     return count(among, both, Objects::nonNull).minus(count(among, worse, Objects::nonNull));
