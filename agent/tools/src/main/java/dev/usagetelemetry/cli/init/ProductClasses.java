@@ -121,6 +121,12 @@ final class ProductClasses {
     return seen.stream().anyMatch(LISTENER.asMatchPredicate().or(frameworks::servesWith));
   }
 
+  boolean useUdp() {
+    return distances.keySet().stream()
+        .flatMap(this::mentionedBy)
+        .anyMatch(it -> it.contains(".Datagram"));
+  }
+
   /** Returns the classes whose objects may be worth capturing, the most promising one first. */
   Stream<String> ranked() {
     return mentions.keySet().stream()

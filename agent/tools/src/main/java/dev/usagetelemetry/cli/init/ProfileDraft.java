@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.init;
 
+import dev.usagetelemetry.bytecode.MethodName;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape;
@@ -78,8 +79,12 @@ public final class ProfileDraft {
 
   private String text(boolean isLaunched) {
     var isProgram = hasMain || isLaunched || named.isAnnotated(".*\\.SpringBootApplication");
-    var server = serverStart().filter(it -> !isProgram || (hasMain && it.isClearlyItsOwn()));
-    var start = server.filter(it -> !isProgram || (!runsOnFramework && it.returnsToMain()));
+    var ofNamed = serverStart(named).filter(it -> !isProgram || (hasMain && it.isClearlyItsOwn()));
+    var start =
+        ofNamed
+            .filter(it -> !isProgram || (!runsOnFramework && it.returnsToMain()))
+            .or(this::startWithoutPort);
+    var server = start.or(() -> ofNamed);
     var hasObject = server.isPresent() || !isProgram;
     var object = server.map(ServerStart::server).orElse(named);
     var first =
@@ -110,12 +115,39 @@ public final class ProfileDraft {
   }
 
   /** Returns the likeliest start for which {@code check} accepts a hook, also in a Scala object. */
-  private Optional<ServerStart> serverStart() {
-    return Stream.concat(Stream.of(named), classes.find(named.name() + "$").stream())
+  private Optional<ServerStart> serverStart(ClassShape type) {
+    return Stream.concat(Stream.of(type), classes.find(type.name() + "$").stream())
         .flatMap(shape -> ServerStart.of(shape, classes).stream())
         .flatMap(ServerStart::withEachCandidateFirst)
         .filter(it -> isAccepted(new CaptureDraft(it, classes).start()))
         .findFirst();
+  }
+
+  /**
+   * Returns the start of the named class, or of a class that {@code main} starts, if the agent may
+   * see neither a framework nor a port. {@code main} itself also runs for a tool's subcommands.
+   */
+  private Optional<ServerStart> startWithoutPort() {
+    if (ownCallsIn("main").findAny().isEmpty()
+        || runsOnFramework
+        || (product.openPort(frameworks) && !product.useUdp())) {
+      return Optional.empty();
+    }
+    var started = ownCallsIn("main").filter(call -> call.name().startsWith("start"));
+    return Stream.concat(
+            Stream.of(named), started.flatMap(call -> classes.find(call.className()).stream()))
+        .flatMap(type -> serverStart(type).stream())
+        .filter(it -> it.isClearlyItsOwn() && it.returns())
+        .findFirst();
+  }
+
+  /** Returns the calls of the product's own code in a method of the named class. */
+  private Stream<MethodName> ownCallsIn(String method) {
+    return new CallGraph(classes)
+        .methodsOf(named.name())
+        .filter(each -> each.name().name().equals(method))
+        .flatMap(each -> each.calls().stream())
+        .filter(call -> ownClasses.contains(call.className()));
   }
 
   /**
@@ -151,12 +183,16 @@ public final class ProfileDraft {
   }
 
   /**
-   * Returns whether a class looks like part of the vendor's library, which must not make another
-   * program report as this product. A class that may be constructed before {@code main} is exempt.
+   * Returns whether a class counts only after {@code main}, so that another program that uses it
+   * does not report as this product. A class that may be constructed before {@code main} is exempt.
    */
   private boolean mayBeInOtherPrograms(String className) {
+    var runsWithoutMain =
+        classes.has(named.name() + "$")
+            || ownCallsIn("<clinit>").findAny().isPresent()
+            || classes.isA(named.name(), "org.springframework.web.WebApplicationInitializer");
     return hasMain
-        && !className.startsWith(Product.packageOf(named.name()))
+        && !(runsWithoutMain && className.startsWith(Product.packageOf(named.name())))
         && !named.fields().containsValue("L" + className.replace('.', '/') + ";")
         && quarkusHook.isEmpty();
   }

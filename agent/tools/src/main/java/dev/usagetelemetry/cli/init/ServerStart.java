@@ -70,11 +70,16 @@ record ServerStart(
         && !starts.get(0).method().is(Opcodes.ACC_STATIC);
   }
 
+  /** Returns whether the start method seems to return once the server is up. */
+  boolean returns() {
+    return starts.get(0).evidence() != Evidence.LISTENS_WITH_VAGUE_NAME
+        && !starter.graph().mayWait(starts.get(0).method());
+  }
+
   /** Returns whether {@code main} calls the start method, and that method does not seem to wait. */
   boolean returnsToMain() {
     var start = starts.get(0).method();
-    return starts.get(0).evidence() != Evidence.LISTENS_WITH_VAGUE_NAME
-        && !starter.graph().mayWait(start)
+    return returns()
         && starter.all().stream()
             .filter(method -> method.name().name().equals("main"))
             .flatMap(starter::calledBy)

@@ -45,7 +45,10 @@ class ProductDraftTest {
         "package com.acme.app; record ShopProperties(int workers, int port, Boolean tls) {}";
 
     assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
-        .contains("construction of com.acme.app.ShopProperties(..)\" }", ".workers()", ".tls()")
+        .contains(
+            "construction of com.acme.app.ShopProperties(..)\", \"after\": \"main\"",
+            ".workers()",
+            ".tls()")
         .doesNotContain(STARTED, "springframework", "lazy", ".port");
   }
 
@@ -132,6 +135,32 @@ class ProductDraftTest {
     assertThat(draft("Mine", "class Mine { " + MAIN + " { new java.net.ServerSocket(0); } }"))
         .contains("entry of Mine.main(..)")
         .doesNotContain(STARTED);
+  }
+
+  @Test
+  void settings_that_may_be_created_before_main_do_not_wait_for_it() throws Exception {
+    var main =
+        "package shop; class Main { static Object o = new ShopConfig(2); "
+            + MAIN
+            + " { new java.net.ServerSocket(0); } }";
+
+    assertThat(draft("shop.Main", main, "package shop; record ShopConfig(int tills) {}"))
+        .contains("construction of shop.ShopConfig(..)\" }");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "new java.net.DatagramSocket(); if (admin) new java.net.ServerSocket(0);"})
+  void a_product_that_may_lack_a_tcp_port_starts_with_the_object_that_main_starts(String start)
+      throws Exception {
+    var main = "package shop; class Main { " + MAIN + " { new Engine().start(); } }";
+    var engine =
+        "package shop; class Engine { boolean admin; void start() throws Exception { "
+            + start
+            + " } }";
+
+    assertThat(draft("shop.Main", main, engine))
+        .contains("exit of shop.Engine.start()\", " + STARTED)
+        .doesNotContain("Main.main");
   }
 
   @Test
