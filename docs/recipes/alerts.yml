@@ -8,7 +8,7 @@ groups:
       - alert: CollectorIsDown
         expr: >-
           up{job=~"collector|usage"} == 0
-          or (max by (job, namespace, service) (last_over_time(up{job=~"collector|usage"}[1d]))
+          or (max by (job, namespace, service) (last_over_time(up{job="collector"}[1d]))
             unless on (job, namespace, service) up)
           or on (job) absent(up{job="collector"})
         for: 5m

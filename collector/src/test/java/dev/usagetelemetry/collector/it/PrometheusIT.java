@@ -219,6 +219,7 @@ class PrometheusIT {
   @CsvSource({
     "1x50, 1x50, 1x50, 3h, 0",
     "1x50, _x50, _x50, 3h, 0",
+    "1x50, 1x50, 1 _x3 1, 3h, 0",
     "1x50, 1 stale, 1x50, 3h, 1",
     "1x50, 1x50, 1 0x50, 3h, 1",
     "1 stale, _x50, _x50, 3h, 1",

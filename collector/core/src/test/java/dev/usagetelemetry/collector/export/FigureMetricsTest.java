@@ -35,6 +35,16 @@ class FigureMetricsTest {
   }
 
   @Test
+  void a_chart_that_ends_in_a_gap_has_no_last_number() {
+    var rows =
+        List.of(Row.named("2026-12-21").with(figure(30)), Row.named("2026-12-22").with(null));
+
+    assertThat(text(new Chart("versions", "", "", Kind.STACK, List.of("day", "4.4.0"), rows)))
+        .doesNotContain("usage_telemetry_trend{")
+        .contains("day=\"2026-12-21\"} 30\n");
+  }
+
+  @Test
   void a_value_stays_text_whatever_is_in_it() {
     var words =
         new Chart(

@@ -144,11 +144,9 @@ public final class ChartExport {
   }
 
   private static void trend(String product, Chart chart, Export to) {
-    var points = Point.of(chart);
-    var last = points.stream().map(Point::since).max(LocalDate::compareTo);
     var ofChart = Row.named(product).withText(chart.id());
-    for (var point : points) {
-      if (last.filter(point.since()::equals).isPresent()) {
+    for (var point : Point.of(chart)) {
+      if (point.since().equals(Point.date(chart.rows().get(chart.rows().size() - 1).name()))) {
         to.add(TREND, point.figure(), labels(product, chart, point));
       }
       to.add(TRENDS, ofChart.withDate(point.since()).withText(point.series()).with(point.figure()));

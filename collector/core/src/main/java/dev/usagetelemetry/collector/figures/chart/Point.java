@@ -43,7 +43,7 @@ public record Point(LocalDate since, String series, Figure figure) {
   }
 
   /** Parses a day, or a month such as {@code 2026-11}, for which it returns the first day. */
-  private static LocalDate date(String label) {
+  static LocalDate date(String label) {
     return LocalDate.parse(label.length() == "2026-11".length() ? label + "-01" : label);
   }
 }
