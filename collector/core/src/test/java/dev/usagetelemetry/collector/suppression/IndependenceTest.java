@@ -18,9 +18,9 @@ class IndependenceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "suppression, identity population schema store",
-    "identity, schema store",
-    "population, identity schema store",
+    "suppression, duckdb identity logic population schema",
+    "identity, duckdb schema store",
+    "population, duckdb identity schema store",
     "estimate, population"
   })
   void a_package_uses_only_those_below_it(String name, String below) throws IOException {
