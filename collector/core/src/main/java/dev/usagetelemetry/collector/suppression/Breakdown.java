@@ -125,8 +125,8 @@ public final class Breakdown {
   }
 
   /**
-   * Returns this day's input for a line chart: for each group that may be drawn, the nodes inside
-   * and outside that group.
+   * Returns this day's input for a line chart: for each large group, the nodes inside and outside
+   * that group.
    */
   public Map<String, Trend.Day> points() {
     var minGroup = rounder.minGroup();
@@ -140,10 +140,13 @@ public final class Breakdown {
       if (!cell.label().equals(blurred) || cells.size() == 1 || unnamed.count() < minGroup) {
         points.put(cell.label(), new Trend.Day(own, rest, 0));
       } else if (shown.containsKey(cell.label())) {
-        // The hidden group has one to two times minGroup nodes, which rounding cannot hide. So the
-        // line starts from the sum of both groups, less the middle of that range.
-        var moved = unnamed.count() - 3L * minGroup / 2;
+        // Rounding cannot hide this many nodes. So the line starts from the sum of both groups,
+        // less
+        // the middle between the two multiples of minGroup around the hidden group.
+        var moved = unnamed.count() % minGroup - minGroup / 2;
         points.put(cell.label(), new Trend.Day(own.plus(moved), rest.plus(-moved), minGroup / 2));
+      } else {
+        points.put(cell.label(), new Trend.Day(own, rest, Integer.MAX_VALUE));
       }
     }
     return points;

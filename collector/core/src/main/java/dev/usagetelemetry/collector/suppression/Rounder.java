@@ -11,6 +11,9 @@ record Rounder(int minGroup) {
    */
   private static final int MAX_POINTS_OFF = 5;
 
+  /** A line allows for hidden installations with up to this many nodes on average. */
+  private static final long MAX_CLUSTER_SIZE = 5;
+
   long nearestMultiple(long count) {
     return minGroup <= 1 ? count : Math.round((double) count / minGroup) * minGroup;
   }
@@ -88,18 +91,28 @@ record Rounder(int minGroup) {
 
   /**
    * Returns an approximate node count for a large group's point in a line, which is at most {@code
-   * minGroup} nodes off. It depends only on the sum of both groups. The result is empty if the
-   * hidden group has too many nodes for that, because a line cannot show a range.
+   * minGroup} nodes off. It is the sum of both groups, less the middle of a band of sizes that
+   * contains the hidden group. The bands end where the bounds of {@link #blurBar} change too.
+   * Beyond them the result is empty, because a point would reveal the size of a large customer.
    *
-   * @param mostHidden the most nodes that the chart hides on any day, so that the deduction is the
-   *     same on all days
+   * @param mostHidden the most nodes that the chart hides on any day, so that a day that hides
+   *     nobody looks like one that hides a few
    */
   Optional<Rounded> blurPoint(Headcount large, Headcount hidden, long mostHidden) {
-    var both = large.count() + hidden.count();
-    var limit = mostHidden < minGroup ? minGroup : 2L * minGroup;
-    var shown = Math.max(minGroup, both - limit / 2);
-    var point = new Rounded(shown, Math.max(minGroup, both - limit + 1), both);
-    return hidden.count() < limit ? Optional.of(point) : Optional.empty();
+    var both = large.plus(hidden);
+    var step = Math.min(step(both), MAX_CLUSTER_SIZE * minGroup);
+    var end = step <= 2L * minGroup ? 2 * step : step;
+    if (hidden.count() >= end) {
+      return Optional.empty();
+    }
+    var width = mostHidden < minGroup ? minGroup : 2L * minGroup;
+    // Clusters of three or more share their bands, so that a change of their average size moves no
+    // line.
+    var start = step <= 2L * minGroup ? 0 : minGroup;
+    var leastHidden = Math.max(0, start + Math.floorDiv(hidden.count() - start, width) * width);
+    var most = both.count() - leastHidden;
+    var shown = Math.max(minGroup, most - width / 2);
+    return Optional.of(new Rounded(shown, Math.max(minGroup, most - width + 1), most));
   }
 
   Proportion hidden(Rounded whole) {

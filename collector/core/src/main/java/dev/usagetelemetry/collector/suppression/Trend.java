@@ -16,7 +16,8 @@ public final class Trend {
   /**
    * One day's nodes with and without a property.
    *
-   * @param error how many nodes {@code with} may be off before it is rounded
+   * @param error how many nodes {@code with} may be off before it is rounded; more than the minimum
+   *     group size makes the day a gap
    */
   public record Day(Headcount with, Headcount without, int error) {}
 
@@ -49,8 +50,11 @@ public final class Trend {
         count = rounder.blurPoint(day.with, day.without, mostHidden).orElse(null);
       } else if (day.with.count() == 0 || day.without.count() == 0) {
         count = Rounded.exact(day.with.count());
-      } else if (day.with.isEnough(minGroup)) {
-        if (level == null || 2 * Math.abs(day.with.count() - level.count()) >= minGroup) {
+      } else if (day.with.isEnough(minGroup) && day.error <= minGroup) {
+        // An approximate count has no room for the further error of staying level.
+        if (level == null
+            || day.error > 0
+            || 2 * Math.abs(day.with.count() - level.count()) >= minGroup) {
           level = day.with;
         }
         count =

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Lets the oracle judge the lines of fleets with clusters, in which a few hidden installations can
@@ -54,6 +56,46 @@ class ClusteredFleetsTest {
     assertThat(drawn(page(world, 20))).containsAll(MAIN_CHARTS);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void a_few_lagging_clusters_cost_no_main_line(int nodes) throws Exception {
+    var world =
+        new PictureWorld()
+            .inClustersOf(nodes)
+            .having(JAVA, 21)
+            .with(160, STAYS_UP, FIXED)
+            .having(JAVA, 17)
+            .with(126, STAYS_UP, FIXED)
+            .having(JAVA, 11)
+            .with(14, STAYS_UP, VULNERABLE);
+
+    var published = publish(world, 20);
+
+    var product = published.figures().at("/products/0");
+    assertThat(linesWithoutGaps(product.path("charts"), "versions")).containsExactly(FIXED);
+    assertThat(linesWithoutGaps(product.path("trends"), "trend:" + JAVA))
+        .containsExactly("21", "17");
+    assertThat(drawn(published.page())).contains("versions", "trend:" + JAVA);
+  }
+
+  @Test
+  void a_chart_names_the_main_line_that_a_large_customer_costs() throws Exception {
+    var world =
+        new PictureWorld()
+            .having(JAVA, 21)
+            .with(60, STAYS_UP, FIXED)
+            .having(JAVA, 17)
+            .with(50, STAYS_UP, VULNERABLE)
+            .inClustersOf(120)
+            .having(JAVA, 11)
+            .with(1, STAYS_UP, Releases.OLDEST);
+
+    var page = page(world, 20);
+
+    assertThat(card(page, "versions")).contains(VULNERABLE + "&quot; is left out");
+    assertThat(card(page, "trend:" + JAVA)).contains("17&quot; is left out");
+  }
+
   @Test
   void an_exact_page_keeps_its_charts_however_small_the_fleet_is() throws Exception {
     assertThat(drawn(page(fleet(5), 1))).containsAll(MAIN_CHARTS);
@@ -65,15 +107,14 @@ class ClusteredFleetsTest {
         new PictureWorld()
             .with(15, STAYS_UP, FIXED)
             .with(15, STAYS_UP, VULNERABLE)
-            .inClustersOf(5)
+            .inClustersOf(12)
             .having(JAVA, 21)
             .with(10, STAYS_UP, "4.1.0");
 
     var page = page(world, 20);
 
     for (var chart : List.of("version", "versions", "trend:" + JAVA)) {
-      var start = page.indexOf("data-name=\"" + chart + '"');
-      assertThat(page.substring(start, page.indexOf("</figure>", start)))
+      assertThat(card(page, chart))
           .contains("fewer than 20 installations", "--min-group 1")
           .doesNotContain("data-chart", "Table");
     }
@@ -103,11 +144,28 @@ class ClusteredFleetsTest {
   }
 
   /** Publishes two weeks of a fleet, and fails if the oracle finds a fault. */
-  private String page(PictureWorld fleet, int minGroup) throws Exception {
+  private Published publish(PictureWorld fleet, int minGroup) throws Exception {
     var world = fleet.after(13, true, minGroup);
     var published = Published.of(world, folder);
     assertThat(Oracle.judge(world, published).faults()).isEmpty();
-    return published.page();
+    return published;
+  }
+
+  private String page(PictureWorld fleet, int minGroup) throws Exception {
+    return publish(fleet, minGroup).page();
+  }
+
+  private static List<String> linesWithoutGaps(JsonNode charts, String id) {
+    var chart = Oracle.find(charts, "id", id);
+    return IntStream.range(1, chart.path("columns").size())
+        .filter(at -> chart.path("rows").valueStream().allMatch(row -> row.path(at).isNumber()))
+        .mapToObj(at -> chart.path("columns").get(at).asString())
+        .toList();
+  }
+
+  private static String card(String page, String chart) {
+    var start = page.indexOf("data-name=\"" + chart + '"');
+    return page.substring(start, page.indexOf("</figure>", start));
   }
 
   private static List<String> drawn(String page) {

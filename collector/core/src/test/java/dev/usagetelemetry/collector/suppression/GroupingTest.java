@@ -145,6 +145,37 @@ class GroupingTest {
   }
 
   @Test
+  void points_and_gaps_beside_clusters_tell_only_a_wide_band_of_hidden_sizes() {
+    assertThat(sizesAtWhichAPointChanges(1)).containsExactly(20, 40);
+    assertThat(sizesAtWhichAPointChanges(2)).containsExactly(20, 40, 80);
+    assertThat(sizesAtWhichAPointChanges(3)).containsExactly(20, 60);
+    assertThat(sizesAtWhichAPointChanges(4)).containsExactly(20, 60, 80);
+    assertThat(sizesAtWhichAPointChanges(5)).containsExactly(20, 60, 100);
+    assertThat(sizesAtWhichAPointChanges(12)).containsExactly(20, 60, 100);
+  }
+
+  /** Moves ever more nodes of a fleet to a hidden customer, and checks the error of each point. */
+  private static List<Integer> sizesAtWhichAPointChanges(int clusterSize) {
+    var sizes = new ArrayList<Integer>();
+    var before = "";
+    for (var hidden = 1; hidden < 300; hidden++) {
+      var nodes = 1_000 * clusterSize + 300 - hidden;
+      var groups =
+          Map.of("a", new Headcount(nodes, 1_000, 1_000), "rare", new Headcount(hidden, 1, 1));
+      var point =
+          new Threshold(MIN_GROUP).breakdowns(new TreeMap<>(Map.of(1, groups))).get(1).count("a");
+      if (point != null) {
+        assertThat(point.number().intValue()).isBetween(nodes - 20, nodes + 20);
+      }
+      if (hidden > 1 && !before.equals(String.valueOf(point))) {
+        sizes.add(hidden);
+      }
+      before = String.valueOf(point);
+    }
+    return sizes;
+  }
+
+  @Test
   void a_rounded_trend_beside_a_hidden_customer_is_within_twenty_nodes_or_a_gap() {
     var random = new Random(4);
     var threshold = new Threshold(MIN_GROUP);

@@ -54,6 +54,13 @@ public final class Words {
             .formatted(threshold.fewerThan());
   }
 
+  /** Returns a sentence that names the large groups whose lines have gaps, if there are any. */
+  public static String withheld(List<String> names) {
+    var words =
+        "Although widely used, \"%s\" is left out on some or all days to hide a small group";
+    return names.isEmpty() ? "" : words.formatted(String.join("\" or \"", names));
+  }
+
   /** Returns a sentence on why a line of nodes has gaps, or an empty string on an exact page. */
   public static String gaps(Threshold threshold) {
     var words =

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -215,17 +216,19 @@ public final class FieldTrends {
       String field, String title, String what, Map<String, Map<LocalDate, Trend.Day>> lines) {
     var shown = new HashMap<String, Map<LocalDate, Figure>>();
     lines.forEach((name, line) -> shown.put(name, Trend.of(line, threshold)));
+    var withheld = new TreeSet<String>();
+    for (var line : lines.entrySet()) {
+      var gaps = new HashMap<>(line.getValue());
+      gaps.keySet().removeAll(shown.getOrDefault(line.getKey(), Map.of()).keySet());
+      if (gaps.values().stream().anyMatch(day -> threshold.count(day.with()) != null)) {
+        withheld.add(line.getKey());
+      }
+    }
+    withheld.removeAll(Division.UNNAMED);
     shown.values().removeIf(Map::isEmpty);
     var peaks = new TreeMap<String, Figure>();
     shown.forEach((name, line) -> peaks.put(name, Collections.max(line.values())));
-    // A large group without any point keeps its chart, so that the page can say why it is not
-    // drawn.
-    var hasLargeGroup =
-        lines.entrySet().stream()
-            .filter(line -> !Division.UNNAMED.contains(line.getKey()))
-            .flatMap(line -> line.getValue().values().stream())
-            .anyMatch(day -> threshold.count(day.with()) != null);
-    if (!hasLargeGroup && Division.UNNAMED.containsAll(peaks.keySet())) {
+    if (withheld.isEmpty() && Division.UNNAMED.containsAll(peaks.keySet())) {
       return;
     }
     var names =
@@ -238,8 +241,9 @@ public final class FieldTrends {
             what + ", short-lived ones included",
             threshold.hidesNothing()
                 ? ""
-                : "The numbers are rounded to %s, and a line stays level through small changes. %s"
-                    .formatted(threshold.multiple(), Words.gaps(threshold)));
+                : "The numbers are rounded to %s, and most lines stay level through small changes. %s"
+                    .formatted(threshold.multiple(), Words.gaps(threshold)),
+            Words.withheld(List.copyOf(withheld)));
     var dates = days.span().dates();
     for (var from = 0; from == 0 || from < names.size(); from += MAX_LINES) {
       var some = names.subList(from, Math.min(names.size(), from + MAX_LINES));

@@ -41,7 +41,8 @@ public final class VersionCharts {
    * release date.
    */
   public Optional<Chart> spread() {
-    var shown = versions.names();
+    var shown = new ArrayList<>(versions.names());
+    shown.addAll(withheld());
     var dated =
         versions.releases().stream()
             .filter(release -> release.date() != null && shown.contains(release.version()))
@@ -52,6 +53,15 @@ public final class VersionCharts {
     return dated.isEmpty() || (areOld && !threshold.hidesNothing())
         ? Optional.empty()
         : Optional.of(spread(dated));
+  }
+
+  /** Returns the versions that lack a point on a day on which they have enough installations. */
+  private List<String> withheld() {
+    return versions.days().stream()
+        .map(versions::on)
+        .flatMap(nodes -> nodes.blurred().filter(name -> nodes.count(name) == null).stream())
+        .distinct()
+        .toList();
   }
 
   public Chart now() {
@@ -95,7 +105,8 @@ public final class VersionCharts {
         "How fast releases spread",
         Words.sentences(
             "Percent of all nodes, short-lived ones included, that ran a version, by the days since its release",
-            threshold.hidesNothing() ? "" : "A day is a gap if it could be more than 5 points off"),
+            threshold.hidesNothing() ? "" : "A day is a gap if it could be more than 5 points off",
+            Words.withheld(withheld())),
         Kind.CURVE,
         header,
         rows);
@@ -130,7 +141,8 @@ public final class VersionCharts {
         Words.sentences(
             "Which versions the nodes ran each day, short-lived ones included. Rare versions are in \"other\"",
             approximate.findAny().map(nodes -> Words.precision(nodes, threshold)).orElse(""),
-            Words.gaps(threshold)),
+            Words.gaps(threshold),
+            Words.withheld(withheld())),
         Kind.STACK,
         header,
         rows);
