@@ -33,7 +33,7 @@ class ProfileFaultsIT extends Family {
             "has an id of 100,000 letters", completeProfile("").replace("\"x\"", quoted(100_000))));
     faults.add(profile("has no capture", "{\"id\": \"x\", \"product\": \"X\", \"message\": {}}"));
     faults.add(
-        profile("has no start", completeProfile("").replace(", \"means\": \"started\"", "")));
+        profile("has only a stop", completeProfile("").replace("\"started\"", "\"stopping\"")));
     faults.add(
         profile("hooks a class instead of a method", completeProfile("").replace(".begin()", "")));
     faults.add(
