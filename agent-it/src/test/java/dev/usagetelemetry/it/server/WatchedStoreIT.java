@@ -61,7 +61,8 @@ class WatchedStoreIT {
       clients.createTopic("telemetry");
       Wait.until("three targets", () -> ask("up == 1").size() == 3);
       Wait.until("health", files::isHealthy);
-      assertThat(firing()).isEmpty();
+      // Before Prometheus's first scrape, the collector counts as absent.
+      Wait.patiently("no alert").untilAsserted(() -> assertThat(firing()).isEmpty());
 
       assertThat(intake.post("kafka", messageOfANewNode(), "Usage-Telemetry-Service", "checkout"))
           .isEqualTo(204);
