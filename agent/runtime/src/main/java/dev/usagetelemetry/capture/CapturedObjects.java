@@ -1,6 +1,5 @@
 package dev.usagetelemetry.capture;
 
-import dev.usagetelemetry.classpath.LoadedFacts;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
@@ -8,7 +7,6 @@ import dev.usagetelemetry.reflect.ManyValues;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -56,17 +54,10 @@ public final class CapturedObjects {
 
   private volatile @Nullable ServerQueue queuedServers;
 
-  /**
-   * When hooks first fired in each class loader, by a class of that loader, in milliseconds since
-   * the epoch. Guarded by its own lock.
-   */
-  private final Map<Class<?>, Long> firstFiredAt;
-
-  private volatile long firstStartedAt;
-  private @Nullable LoadedFacts loadedFacts;
+  private final LoadersInUse loaders;
 
   public CapturedObjects() {
-    firstFiredAt = new WeakHashMap<>(2);
+    loaders = new LoadersInUse();
     singles = new ConcurrentHashMap<>();
     sets = new ConcurrentHashMap<>();
     unknown = new ConcurrentHashMap<>(0);
@@ -77,8 +68,7 @@ public final class CapturedObjects {
    * class loader of {@code woven}, one application's copy of a hooked class.
    */
   public CapturedObjects(CapturedObjects all, Class<?> woven) {
-    firstFiredAt = all.firstFiredAt;
-    loadedFacts = all.loadedFacts();
+    loaders = all.loaders;
     singles = all.singles;
     sets = all.sets;
     unknown = all.unknown;
@@ -90,9 +80,7 @@ public final class CapturedObjects {
     var previous = reference == null ? null : reference.get();
     if (reference == null || previous != woven) {
       if (previous == null || previous.getClassLoader() != woven.getClassLoader()) {
-        synchronized (firstFiredAt) {
-          firstFiredAt.putIfAbsent(woven, System.currentTimeMillis());
-        }
+        loaders.recordHookIn(woven);
       }
       reference = new WeakReference<>(woven);
       latest = reference;
@@ -314,33 +302,8 @@ public final class CapturedObjects {
         : set.contains(object);
   }
 
-  /** Records the server's first start, by which it has unpacked any jars of its own. */
-  public void recordFirstStart() {
-    firstStartedAt = System.currentTimeMillis();
-  }
-
-  public synchronized LoadedFacts loadedFacts() {
-    if (loadedFacts == null) {
-      loadedFacts = new LoadedFacts(this::inUseSince);
-    }
-    return loadedFacts;
-  }
-
-  /**
-   * Returns the time by which the files of a class's loader were in place: the server's start or,
-   * for an application that was deployed later, its first hook. {@link Long#MAX_VALUE} if no hook
-   * has fired in that loader or below it.
-   */
-  private long inUseSince(Class<?> type) {
-    var since = Long.MAX_VALUE;
-    synchronized (firstFiredAt) {
-      for (var fired : firstFiredAt.entrySet()) {
-        if (CustomLoaders.outlives(type.getClassLoader(), fired.getKey())) {
-          since = Math.min(since, fired.getValue());
-        }
-      }
-    }
-    return Math.max(since, firstStartedAt);
+  public LoadersInUse loaders() {
+    return loaders;
   }
 
   public @Nullable Class<?> hostClass() {

@@ -106,13 +106,13 @@ public final class Readings {
   @Nullable String resource(Class<?> near, String path, String key) {
     return readsCurrentFiles
         ? ClassPathFacts.resource(near, path, key)
-        : captured.loadedFacts().resource(near, path, key, jvm);
+        : captured.loaders().facts().resource(near, path, key, jvm);
   }
 
   @Nullable String manifest(Class<?> of, String key) {
     return readsCurrentFiles
         ? ClassPathFacts.manifest(of, key)
-        : captured.loadedFacts().manifest(of, key, jvm);
+        : captured.loaders().facts().manifest(of, key, jvm);
   }
 
   /**

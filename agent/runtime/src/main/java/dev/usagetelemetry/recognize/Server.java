@@ -373,7 +373,7 @@ public final class Server {
     startedAt = nanos;
     if (!everStarted) {
       firstStartedAt = startedAt;
-      captured.recordFirstStart();
+      captured.loaders().recordFirstStart();
     }
     everStarted = true;
     stopped = false;
