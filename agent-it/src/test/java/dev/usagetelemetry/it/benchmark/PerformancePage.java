@@ -12,18 +12,18 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 
 /** Puts the tables of measurements into contributing/performance.md. */
 public final class PerformancePage {
 
   private PerformancePage() {}
 
-  /** Prints all ratios. The page gets only the resolved ones, and only those of a complete run. */
+  /** Prints the ratios. The page gets only those of a complete run. */
   static void showStarts(List<Pairs> rows, Selection selection) throws IOException {
-    System.out.print("\n" + starts(rows, Ratio::toString));
+    var table = starts(rows);
+    System.out.print("\n" + table);
     if (selection.isComplete()) {
-      write("benchmark", starts(rows, Ratio::published));
+      write("benchmark", table);
     }
   }
 
@@ -39,7 +39,7 @@ public final class PerformancePage {
         .replace(table + machine());
   }
 
-  private static String starts(List<Pairs> rows, Function<Ratio, String> text) {
+  private static String starts(List<Pairs> rows) {
     var columns = new ArrayList<>(List.of("start of", "JDK", ComparedAgent.TRANSFORMER.title()));
     ComparedAgent.COMPARED.forEach(agent -> columns.add(agent.title()));
     var table = new StringBuilder(row(columns) + "|---".repeat(columns.size()) + "|\n");
@@ -47,7 +47,7 @@ public final class PerformancePage {
       var millis = String.format(Locale.ROOT, "%,.0f ms", pairs.baselineMillis());
       var cells = new ArrayList<>(List.of(pairs.title(), Integer.toString(pairs.jdk()), millis));
       for (var agent : ComparedAgent.COMPARED) {
-        cells.add(pairs.compares(agent) ? text.apply(pairs.ratio(agent)) : "");
+        cells.add(pairs.compares(agent) ? pairs.ratio(agent).toString() : "");
       }
       table.append(row(cells));
     }

@@ -29,11 +29,6 @@ record Ratio(int pairs, double mean, double low, double high) {
     return pairs >= FEWEST_PAIRS && (high - low) / 2 <= PRECISION * Math.max(mean, 1);
   }
 
-  /** For a document, which gets no figure that the noise may have made. */
-  String published() {
-    return isResolved() ? toString() : "not resolved";
-  }
-
   @Override
   public String toString() {
     if (pairs < 2) {

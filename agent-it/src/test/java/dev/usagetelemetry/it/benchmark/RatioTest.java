@@ -23,11 +23,20 @@ class RatioTest {
   }
 
   @Test
-  void a_ratio_is_published_only_once_enough_pairs_have_narrowed_it() {
-    assertThat(Ratio.of(List.of(0.91, 0.91)).published()).isEqualTo("not resolved");
-    assertThat(Ratio.of(noisy(1.05, 20)).published()).isEqualTo("not resolved");
-    assertThat(Ratio.of(noisy(1.05, 200)).published())
-        .matches("×1.0\\d \\(1.0\\d to 1.0\\d\\), 200 pairs");
+  void a_ratio_is_resolved_only_once_enough_pairs_have_narrowed_it() {
+    assertThat(Ratio.of(List.of(0.91, 0.91)).isResolved()).isFalse();
+    assertThat(Ratio.of(noisy(1.05, 20)).isResolved()).isFalse();
+    assertThat(Ratio.of(noisy(1.05, 200)).isResolved()).isTrue();
+  }
+
+  /**
+   * A table of Student's distribution gives 2.262 for ten pairs, so the margin is a factor of
+   * 1.686.
+   */
+  @Test
+  void a_wide_interval_is_shown_too() {
+    assertThat(Ratio.of(List.of(0.5, 2.0, 0.5, 2.0, 0.5, 2.0, 0.5, 2.0, 0.5, 2.0)))
+        .hasToString("×1.00 (0.59 to 1.69), 10 pairs");
   }
 
   /** As two equal starts of a server differ. */
