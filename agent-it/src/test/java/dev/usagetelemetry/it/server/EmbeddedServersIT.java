@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the agent keeps of each built-in server that programs embed. */
+/**
+ * What the agent keeps of built-in servers that programs commonly embed. A stopped Spring Boot or
+ * ZooKeeper stays in the heap even without the agent, so for these two only the values are tested.
+ */
 class EmbeddedServersIT {
 
   /** Messages are read from the console, since Hazelcast without its own report opts out. */
