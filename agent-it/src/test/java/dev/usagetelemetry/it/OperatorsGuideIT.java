@@ -45,7 +45,7 @@ class OperatorsGuideIT {
     }
     // The reader starts H2 again in the terminal that has the variables of the first start.
     var earlierVariables =
-        "export USAGE_TELEMETRY_ENDPOINT=http://127.0.0.1:8321/ USAGE_TELEMETRY_FIRST_REPORT=PT1S\n";
+        "export USAGE_TELEMETRY_ENDPOINT=http://127.0.0.1:8321/ USAGE_TELEMETRY_FIRST_REPORT=1s\n";
     return terminal.run(commands.contains("DO_NOT_TRACK") ? earlierVariables + commands : commands);
   }
 }
