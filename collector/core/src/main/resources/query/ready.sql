@@ -34,7 +34,7 @@ SELECT * FROM exposure
 -- advisories: Which advisories affect them, and which versions have the fix? It needs --advisories.
 SELECT * EXCLUDE (summary) FROM advisories
 
--- fixes: How many percent of the nodes did each of the latest advisories still affect? It needs --advisories.
+-- fixes: What percentage of the nodes did each of the latest advisories still affect? It needs --advisories.
 SELECT product, series AS advisory, since AS day, number AS percent
 FROM trends WHERE chart = 'advisories.spread' ORDER BY ALL
 
