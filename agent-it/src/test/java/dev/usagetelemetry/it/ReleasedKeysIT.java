@@ -140,6 +140,29 @@ class ReleasedKeysIT {
     }
   }
 
+  @Test
+  void a_profile_without_a_start_still_reports_the_release_of_its_jar() throws Exception {
+    var folder = Built.releasedFiles().resolve("1.4.0/depot");
+    var jar = directory.resolve("branded.jar");
+    AgentTool.in(directory)
+        .succeed("brand %s --profile %s --release 3.1.4", jar, folder.resolve("depot.json"));
+    try (var receiver = new Receiver();
+        var depot =
+            new JavaCommand(directory)
+                .argument(folder.resolve("Depot.java").toString())
+                .agent(
+                    jar,
+                    "config=%s,endpoint=%s"
+                        .formatted(folder.resolve("depot.properties"), receiver.url()))
+                .start()) {
+      var message = receiver.awaitAny();
+
+      assertThat(message.path("version").asString()).isEqualTo("3.1.4");
+      assertThat(message.at("/configuration/shelfCount").asInt()).isEqualTo(12);
+      assertThat(depot.console()).contains("usage data about Depot");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"spring-boot", "quarkus", "micronaut"})
   void a_vendors_copy_of_a_frameworks_profile_is_still_accepted(String id) throws Exception {
@@ -151,7 +174,7 @@ class ReleasedKeysIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0", "1.3.0"})
+  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
   void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
       assertThat(parameters(Built.releasedFiles().resolve(release).resolve("plugin.xml")))
