@@ -247,15 +247,23 @@ public final class FeatureUsers {
    * connects. They may or may not be the same users, so their count is a lower bound.
    */
   public boolean isLowerBound(int feature, DaySpan span) {
-    var intervals =
-        rows(feature, span).stream()
-            .filter(row -> row.users().using().count() > 0)
-            .map(Found::interval)
-            .distinct()
-            .toList();
+    var intervals = intervalsWithUsers(feature, span);
     var periods = intervals.stream().filter(Interval::isLinked).map(Interval::period);
     var days = intervals.stream().filter(interval -> !interval.isLasting()).map(Interval::number);
     return periods.distinct().count() > 1 || days.distinct().count() > 1;
+  }
+
+  /** Returns whether nodes without lasting ids have used a feature on more than one day. */
+  public boolean hasUsersWithoutIdsOnSeveralDays(int feature, DaySpan span) {
+    return intervalsWithUsers(feature, span).stream().filter(day -> !day.isLinked()).count() > 1;
+  }
+
+  private List<Interval> intervalsWithUsers(int feature, DaySpan span) {
+    return rows(feature, span).stream()
+        .filter(row -> row.users().using().count() > 0)
+        .map(Found::interval)
+        .distinct()
+        .toList();
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.fields.Total;
+import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.figures.use.Use;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -79,6 +81,34 @@ class CountsTest {
     assertThat(figures(1).uses())
         .map(CountsTest::values)
         .containsExactly(Arrays.asList("backups", "installations", 10L, 12.5, 0L, null));
+  }
+
+  /** Each of the 21 servers without ids makes one backup a week, so a day shows only 3 users. */
+  @Test
+  void users_without_ids_make_a_lower_bound_even_if_most_servers_have_ids() throws Exception {
+    for (var back = 6; back >= 0; back--) {
+      send(DAY.minusDays(back), 0, 40, node -> A_DAY + EXACT + "'backups':0");
+      var withoutIds = new ArrayList<String>();
+      for (var node = 0; node < 21; node++) {
+        var backups = node % 7 == back ? 1 : 0;
+        withoutIds.add(
+            ("{'version':'1.0'," + A_DAY + EXACT + "'backups':" + backups + "}")
+                .replace('\'', '"'));
+      }
+      product.store(DAY.minusDays(back), withoutIds);
+    }
+
+    assertThat(figures(1).uses()).map(Use::bound).containsExactly(Bound.LOWER);
+  }
+
+  @Test
+  void daily_test_runs_with_ids_leave_the_users_exact() throws Exception {
+    for (var back = 6; back >= 0; back--) {
+      send(DAY.minusDays(back), 0, 40, node -> A_DAY + EXACT + "'backups':0");
+      send(DAY.minusDays(back), 100 + back, 101 + back, node -> AN_HOUR + EXACT + "'backups':1");
+    }
+
+    assertThat(figures(1).uses()).map(Use::bound).containsExactly(Bound.EXACT);
   }
 
   @Test

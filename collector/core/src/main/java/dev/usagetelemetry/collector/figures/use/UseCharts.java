@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.figures.fields.Totals;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
+import dev.usagetelemetry.collector.population.FeatureUsers;
 import dev.usagetelemetry.collector.schema.Headings;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import dev.usagetelemetry.collector.schema.SchemaField.Meaning;
@@ -119,10 +120,8 @@ public final class UseCharts {
         new FeatureShares(
             reporters, features.stream().map(Feature::of).toList(), List.of(active.week()));
     var isLowerBound =
-        reporters.counts().nodes() == Counted.SERVERS
-            ? active.week().byIds().size() > 1
-            : IntStream.range(0, features.size())
-                .anyMatch(at -> all.users().isLowerBound(at, active.week()));
+        IntStream.range(0, features.size())
+            .anyMatch(at -> mayMissUsers(reporters, all.users(), at));
     var labels = new ArrayList<String>();
     for (var at = 0; at < features.size(); at++) {
       var field = features.get(at);
@@ -200,6 +199,14 @@ public final class UseCharts {
               fields,
               sums);
         });
+  }
+
+  /** Returns whether a feature may have had more users in the last week than can be counted. */
+  private static boolean mayMissUsers(Reporters reporters, FeatureUsers users, int feature) {
+    var week = reporters.active().week();
+    return reporters.counts().nodes() == Counted.SERVERS
+        ? week.byIds().size() > 1 || users.hasUsersWithoutIdsOnSeveralDays(feature, week)
+        : users.isLowerBound(feature, week);
   }
 
   private void addLines(
