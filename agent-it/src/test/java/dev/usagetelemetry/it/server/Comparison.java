@@ -28,13 +28,18 @@ final class Comparison {
   private final String id;
   private final Map<String, String> own;
   private final List<JsonNode> messages;
+
+  /** The longest time that can lie between their report and our last message. */
+  private final Duration apart;
+
   private final Set<String> compared = new TreeSet<>();
   private final SoftAssertions softly = new SoftAssertions();
 
-  Comparison(String id, Map<String, String> own, List<JsonNode> messages) {
+  Comparison(String id, Map<String, String> own, List<JsonNode> messages, Duration apart) {
     this.id = id;
     this.own = own;
     this.messages = messages;
+    this.apart = apart;
   }
 
   /** The same number, flag or version. */
@@ -113,8 +118,18 @@ final class Comparison {
         (theirs, ours) -> {
           var uptime = Duration.ofNanos(LocalTime.parse(ours.asString()).toNanoOfDay());
           var ahead = unit.multipliedBy(Long.parseLong(theirs)).minus(uptime);
-          return ahead.compareTo(Duration.ofSeconds(-5)) > 0 && ahead.compareTo(start) <= 0;
+          return ahead.compareTo(apart.plus(unit).negated()) > 0 && ahead.compareTo(start) <= 0;
         });
+  }
+
+  /** The same clock in milliseconds, which runs on between their report and our message. */
+  Comparison sameClock(String field, String pointer) {
+    return matches(
+        field,
+        pointer,
+        (theirs, ours) ->
+            ours.isNumber()
+                && Math.abs(Long.parseLong(theirs) - ours.asLong()) <= apart.toMillis());
   }
 
   /** Any other relation between their text and our value in the last message. */

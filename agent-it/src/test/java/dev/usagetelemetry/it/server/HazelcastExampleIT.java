@@ -126,10 +126,7 @@ class HazelcastExampleIT {
         .same("version", "/version")
         .pseudonym("m", "/cluster/nodeId")
         .pseudonym("c", "/database/firstEpochId")
-        .matches(
-            "cuptm",
-            "/cluster/age",
-            (theirs, ours) -> Math.abs(Long.parseLong(theirs) - ours.asLong()) < 5000)
+        .sameClock("cuptm", "/cluster/age")
         .same("ecrsz", "/configuration/clusterSize")
         .same("parct", "/configuration/partitionCount")
         .named("p", "/configuration/packaging")

@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -108,12 +109,14 @@ final class VendorServer implements AutoCloseable {
 
   /** Asks the vendor's code for its report, and waits for the agent's next message. */
   Comparison compare() throws IOException {
+    var begin = System.nanoTime();
     // The first may have been read before the last thing that a client did.
     receiver.awaitNext(message -> true);
     process.say("report");
     await("end of the report");
     receiver.awaitNext(message -> true);
     var messages = receiver.bodies();
+    var apart = Duration.ofNanos(System.nanoTime() - begin);
     Map<String, String> own = new TreeMap<>();
     for (var line : process.out().lines().filter(each -> each.startsWith(OWN)).toList()) {
       var equals = line.indexOf('=');
@@ -124,7 +127,7 @@ final class VendorServer implements AutoCloseable {
     var named = agent.jar().equals(Built.agent()) ? profile(id) : id;
     new PrintedSchema(agent.succeed("dictionary %s --format json-schema", named))
         .assertValid(messages);
-    return new Comparison(id, own, messages.stream().map(Receiver::parse).toList());
+    return new Comparison(id, own, messages.stream().map(Receiver::parse).toList(), apart);
   }
 
   /** The ports that the server has connected or sent to. */
