@@ -20,9 +20,11 @@ public final class Java7 {
   /** Sets the version of these class files to Java 7, in place. They must not use lambdas. */
   public static void main(String[] classFiles) throws IOException {
     for (var name : classFiles) {
-      var bytes = Files.readAllBytes(Path.of(name));
-      ByteBuffer.wrap(bytes).putShort(MAJOR_VERSION, (short) Opcodes.V1_7);
-      Files.write(Path.of(name), bytes);
+      Files.write(Path.of(name), relabeled(Files.readAllBytes(Path.of(name))));
     }
+  }
+
+  static byte[] relabeled(byte[] classFile) {
+    return ByteBuffer.wrap(classFile.clone()).putShort(MAJOR_VERSION, (short) Opcodes.V1_7).array();
   }
 }

@@ -39,7 +39,8 @@ final class Java8Api {
         if (name.matches()) {
           try (var in = symbols.getInputStream(entry)) {
             var type = new ClassNode();
-            new ClassReader(in).accept(type, ClassReader.SKIP_CODE);
+            // These files have the version of the running JDK, which may be too new for ASM.
+            new ClassReader(Java7.relabeled(in.readAllBytes())).accept(type, ClassReader.SKIP_CODE);
             jdk.put(name.group(1), type);
           }
         }

@@ -70,6 +70,9 @@ public final class Lowering {
         nestmates.openFieldsFor(type, method);
         if (!Backports.isAsWritten(type, method)) {
           Calls.replace(method, backports::redirect);
+          Frames.widen(method, name -> java8.lacks(backports.types().getOrDefault(name, name)));
+        } else if (Backports.isAsWritten(type)) {
+          Frames.widenRecords(method);
         }
       }
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** The JVM holds a class file of Java 8 to the rules of Java 8. {@code OldJavaIT} has real ones. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -37,6 +39,21 @@ class LoweringTest {
     }
   }
 
+  interface Choice {
+    record Yes() {}
+
+    record No() {}
+  }
+
+  public static final class Chooser {
+    private Chooser() {}
+
+    public static Object choose() {
+      var choice = Boolean.parseBoolean("true") ? new Choice.Yes() : new Choice.No();
+      return List.of(choice).get(0);
+    }
+  }
+
   @BeforeAll
   void lower() throws Exception {
     lowered = Lowering.lower(withBackports(Samples.class));
@@ -46,6 +63,7 @@ class LoweringTest {
   @ValueSource(
       strings = {
         "records",
+        "branches",
         "nestmates",
         "concatenation",
         "collections",
@@ -57,17 +75,22 @@ class LoweringTest {
         "handles"
       })
   void lowered_code_gives_the_same_results(String sample) throws Exception {
-    var loader =
-        new ClassLoader(ClassLoader.getPlatformClassLoader()) {
-          @Override
-          protected Class<?> findClass(String name) throws ClassNotFoundException {
-            var file = lowered.get(name.replace('.', '/'));
-            return file == null ? super.findClass(name) : defineClass(name, file, 0, file.length);
-          }
-        };
-
-    assertThat(loader.loadClass(Samples.class.getName()).getMethod(sample).invoke(null))
+    assertThat(call(lowered, Samples.class, sample))
         .hasToString(Samples.class.getMethod(sample).invoke(null).toString());
+  }
+
+  @Test
+  void a_test_that_is_not_lowered_can_choose_between_two_lowered_records() throws Exception {
+    var classes = new HashMap<>(Lowering.lower(withBackports(Choice.class)));
+    var caller = classFiles(Chooser.class, Chooser.class.getName()).get(0);
+    var name = Type.getInternalName(Chooser.class);
+
+    classes.put(name, caller);
+    assertThatThrownBy(() -> call(classes, Chooser.class, "choose"))
+        .isInstanceOf(VerifyError.class);
+
+    classes.put(name, Callers.adapted(caller));
+    assertThat(call(classes, Chooser.class, "choose")).hasToString("Yes[]");
   }
 
   @Test
@@ -92,6 +115,28 @@ class LoweringTest {
         .hasMessageFindingMatch(
             "LoweringTest.java:\\d+: java.net.UnixDomainSocketAddress.of\\(String\\)")
         .hasMessageFindingMatch("LoweringTest.java:\\d+: java.lang.String.stripIndent\\(\\)");
+  }
+
+  /** Calls a static method among these classes, which cannot see a package that Java 12 added. */
+  private static Object call(Map<String, byte[]> classes, Class<?> type, String method)
+      throws ReflectiveOperationException {
+    var loader =
+        new ClassLoader(ClassLoader.getPlatformClassLoader()) {
+          @Override
+          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.startsWith("java.lang.constant.")) {
+              throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+          }
+
+          @Override
+          protected Class<?> findClass(String name) throws ClassNotFoundException {
+            var file = classes.get(name.replace('.', '/'));
+            return file == null ? super.findClass(name) : defineClass(name, file, 0, file.length);
+          }
+        };
+    return loader.loadClass(type.getName()).getMethod(method).invoke(null);
   }
 
   private static List<byte[]> withBackports(Class<?> type) throws Exception {

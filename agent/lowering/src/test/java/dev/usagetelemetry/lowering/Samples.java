@@ -66,6 +66,20 @@ public final class Samples {
     }
   }
 
+  /** The common supertypes of these branches are {@code Record} and {@code Constable}. */
+  public static Object branches() {
+    var results = new ArrayList<Object>();
+    for (var first : List.of(true, false)) {
+      var shape = first ? new Point(1, 2, "p", 3) : new Nothing();
+      var constant = first ? "text" : MethodHandles.identity(String.class);
+      var constants = first ? new String[0] : new java.lang.invoke.MethodHandle[1];
+      results.add(shape);
+      results.add(constant);
+      results.add(constants.length);
+    }
+    return results;
+  }
+
   public static Object records() {
     var point = new Point(1, Double.NaN, null, 1L << 40);
     return List.of(
