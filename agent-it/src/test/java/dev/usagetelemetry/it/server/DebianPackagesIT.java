@@ -132,7 +132,6 @@ class DebianPackagesIT extends PackageTrial {
         .start();
   }
 
-  /** Fails if the package is not installed. */
   /** Debian adds fixes and keeps the number, so the message marks its builds. */
   private static String upstreamVersion(JsonNode message) {
     var version = message.get("version").asString();

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It opens {@code java.lang} to the agent and uses a private lookup, since a jar on the boot
  * path would make the JVM discard archived classes and print a warning.
  */
+// The inherited andThen methods are ambiguous for a lambda, but nobody calls them.
+@SuppressWarnings("overloads")
 public final class DispatcherBridge
     implements Function<Hook, Integer>, BiConsumer<Integer, Object[]>, Consumer<String> {
 
