@@ -15,7 +15,7 @@ public final class NoticeResponse {
       {"product": "kafka",
        "lines": [
         {"line": "4.1.2", "supportEnds": "2026-03-01"},
-        {"line": "4.1", "latest": "4.1.9", "supportEnds": "2030-01-01"},
+        {"line": "4.1", "latest": "4.1.9", "supportEnds": "2999-01-01"},
         {"line": "3", "latest": "3.9.2", "supportEnds": "2025-06-30"},
         {"line": "2", "supported": false}],
        "advisories": [

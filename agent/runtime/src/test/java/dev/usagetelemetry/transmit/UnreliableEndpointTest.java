@@ -35,7 +35,7 @@ class UnreliableEndpointTest {
     try (var bound = new Socket()) {
       bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
-      assertThat(Sending.BRIEFLY.to("http://127.0.0.1:" + bound.getLocalPort() + "/"))
+      assertThat(Sending.MESSAGE.to("http://127.0.0.1:" + bound.getLocalPort() + "/"))
           .isEqualTo(Sending.failed(Kind.NO_CONNECTION));
     }
   }

@@ -49,7 +49,7 @@ class NoticesCommandTest {
     assertThat(run.out().lines())
         .startsWith(
             "The endpoint does not say whether an advisory affects Apache Kafka 4.1.9.",
-            "Its support ends on 2030-01-01.");
+            "Its support ends on 2999-01-01.");
   }
 
   @Test
