@@ -38,10 +38,11 @@
     <protobuf.version>4.37.1</protobuf.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- Error Prone 2.43 and newer need JDK 21; we build with 17. -->
+    <!-- Error Prone 2.43 and newer need JDK 21, and the build must work with 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <!-- -DskipUnitTests still runs the integration tests; -DskipTests skips all tests. -->
-    <skipTests>false</skipTests>
+    <maven.test.skip>false</maven.test.skip>
+    <skipTests>${maven.test.skip}</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
     <!-- Profiles that run only a part of agent-it skip the collector's tests. -->
     <skipCollectorTests>${skipTests}</skipCollectorTests>
@@ -49,6 +50,13 @@
          tests that are tagged "full". -->
     <tests.groups/>
     <tests.excluded>full | footprint | processor-time</tests.excluded>
+    <!-- A regular expression for those of .mvn/hidden-variables.txt that a module's tests need. -->
+    <tests.kept-variables/>
+    <!-- Whether this build starts no agent, so that a policy of the machine does not matter. -->
+    <tests.start-no-agent>${skipTests}</tests.start-no-agent>
+    <!-- The agent's tests attach to their own JVM, which a future JDK will refuse by default. The
+         collector's modules replace these options. -->
+    <tests.jvm-options>-XX:+EnableDynamicAgentLoading</tests.jvm-options>
     <!-- For JVMs that end within a minute. The optimizing compiler costs them more than it saves:
          the agent's unit tests took 90 s of processor time with it, and 54 without. Room for
          their classes from the start spares them several full collections. -->
@@ -58,10 +66,12 @@
     <!-- -DargLine=... adds JVM options. -->
     <argLine/>
     <lint>-Xlint:all,-processing,-serial,-options,-removal,-classfile,-path</lint>
+    <checks.warnings>-Werror</checks.warnings>
     <!-- A module's own options. -->
     <error-prone.options/>
     <!-- Spotless, Error Prone and NullAway take four fifths of a build's processor time, and change
-         no class file. The profiles "unchecked" and "demo" switch them off with these three. -->
+         no class file. The profiles "unchecked", "untested-jdk" and "demo" switch them off with
+         these three. -->
     <checks.phase>process-sources</checks.phase>
     <checks.javac>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</checks.javac>
     <checks.mark>checked</checks.mark>
@@ -201,7 +211,8 @@
             <!-- -Dit.test=NameIT: the other modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${quick-jvm} ${argLine}</argLine>
+            <argLine>${quick-jvm} ${tests.jvm-options} ${argLine}</argLine>
+            <excludedEnvironmentVariables>${hiddenVariables}</excludedEnvironmentVariables>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>
@@ -218,7 +229,8 @@
             <!-- -Dit.test=NameIT: the other modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${quick-jvm} ${argLine}</argLine>
+            <argLine>${quick-jvm} ${tests.jvm-options} ${argLine}</argLine>
+            <excludedEnvironmentVariables>${hiddenVariables}</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
@@ -228,11 +240,6 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.5.1</version>
-        </plugin>
-        <plugin>
-          <groupId>io.github.git-commit-id</groupId>
-          <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>9.0.2</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -245,9 +252,9 @@
               <configuration>
                 <compilerArgs combine.self="override">
                   <arg>${lint}</arg>
-                  <arg>-Werror</arg>
+                  <arg>${checks.warnings}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDshould-stop.ifError=FLOW</arg>
                   <arg>${checks.test-javac}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override">
@@ -268,9 +275,9 @@
             <!-- In Maven's own JVM, which .mvn/jvm.config opens for Error Prone. -->
             <compilerArgs>
               <arg>${lint}</arg>
-              <arg>-Werror</arg>
+              <arg>${checks.warnings}</arg>
               <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
+              <arg>-XDshould-stop.ifError=FLOW</arg>
               <arg>${checks.javac}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
@@ -355,6 +362,63 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <!-- The agent has no way to ignore a policy, and a policy can name its own endpoint. -->
+            <id>no-policy</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <skip>${tests.start-no-agent}</skip>
+              <rules>
+                <requireFilesDontExist>
+                  <message>This machine has a telemetry policy, which could block or redirect the messages of the tests and the demo, so they do not run here. To build the jars, run mvn package -DskipTests.</message>
+                  <files>
+                    <file>/etc/usage-telemetry/policy.properties</file>
+                    <file>/Library/Application Support/usage-telemetry/policy.properties</file>
+                    <file>C:/ProgramData/usage-telemetry/policy.properties</file>
+                    <file>${env.PROGRAMDATA}/usage-telemetry/policy.properties</file>
+                  </files>
+                </requireFilesDontExist>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Surefire and Failsafe hide variables only by their exact names. This step lists the
+             user's variables that match a line of .mvn/hidden-variables.txt. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>hidden-variables</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <properties>
+                <property>hiddenVariables</property>
+              </properties>
+              <source>
+                file = new File(session.request.multiModuleProjectDirectory, ".mvn/hidden-variables.txt");
+                pattern = "(?i)";
+                for (line : java.nio.file.Files.readAllLines(file.toPath())) {
+                  if (!line.startsWith("#")) pattern += "|" + line;
+                }
+                // Surefire refuses an empty list.
+                hiddenVariables = "DO_NOT_TRACK";
+                for (name : new ArrayList(new HashMap(System.getenv()).keySet())) {
+                  if (name.matches(pattern) @and !name.matches("${tests.kept-variables}")) {
+                    hiddenVariables += "," + name;
+                  }
+                }
+              </source>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -391,6 +455,46 @@
         <checks.javac>-proc:none</checks.javac>
         <checks.mark>unchecked</checks.mark>
       </properties>
+    </profile>
+    <profile>
+      <!-- Error Prone and the formatter use the compiler's insides, and a new compiler has new
+           warnings. So these gates are on only with a JDK that has a file in .mvn/tested-jdks. -->
+      <id>untested-jdk</id>
+      <activation>
+        <file>
+          <missing>${maven.multiModuleProjectDirectory}/.mvn/tested-jdks/${java.specification.version}</missing>
+        </file>
+      </activation>
+      <properties>
+        <lint>-Xlint:none</lint>
+        <checks.warnings>-nowarn</checks.warnings>
+        <checks.phase>none</checks.phase>
+        <checks.javac>-proc:none</checks.javac>
+        <checks.mark>unchecked</checks.mark>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>untested-jdk</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <echo level="warning" message="JDK ${java.specification.version} is not one that we test, so this build leaves out Error Prone, the formatter and the compiler's warnings."/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The compiler would take unchecked classes for up to date, and Error Prone would never see
@@ -487,7 +591,6 @@
         <enforcer.skip>true</enforcer.skip>
         <maven.main.skip>true</maven.main.skip>
         <maven.resources.skip>true</maven.resources.skip>
-        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
         <maven.plugin.skip>true</maven.plugin.skip>
         <cyclonedx.skip>true</cyclonedx.skip>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
@@ -662,6 +765,7 @@
       <id>demo</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <tests.start-no-agent>false</tests.start-no-agent>
         <checks.phase>none</checks.phase>
         <checks.javac>-proc:none</checks.javac>
         <checks.mark>unchecked</checks.mark>

@@ -31,6 +31,8 @@
     <!-- A test mostly waits for a server: with two forks, two processors were idle for two fifths
          of the time. -->
     <it.forks>4</it.forks>
+    <!-- For downloads. JavaCommand hides them from every other process. -->
+    <tests.kept-variables>(?i).*_proxy</tests.kept-variables>
     <kafka-clients.version>4.4.0</kafka-clients.version>
     <tomcat.version>11.0.27</tomcat.version>
   </properties>
@@ -231,6 +233,12 @@
           <forkCount>${it.forks}</forkCount>
           <!-- Uses the compiled classes, to keep the two jars above off the tests' class path. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <!-- These can name a proxy or its certificate, so downloads get them back (Surroundings). -->
+          <environmentVariables>
+            <JAVA_TOOL_OPTIONS_FOR_DOWNLOADS>${env.JAVA_TOOL_OPTIONS}</JAVA_TOOL_OPTIONS_FOR_DOWNLOADS>
+            <JDK_JAVA_OPTIONS_FOR_DOWNLOADS>${env.JDK_JAVA_OPTIONS}</JDK_JAVA_OPTIONS_FOR_DOWNLOADS>
+            <_JAVA_OPTIONS_FOR_DOWNLOADS>${env._JAVA_OPTIONS}</_JAVA_OPTIONS_FOR_DOWNLOADS>
+          </environmentVariables>
           <systemPropertyVariables>
             <it.agent>${project.basedir}/../agent/target/usage-telemetry-agent.jar</it.agent>
             <it.target>${project.build.directory}</it.target>
@@ -470,6 +478,8 @@
                 <configuration>
                   <mainClass>dev.usagetelemetry.it.demo.Demo</mainClass>
                   <classpathScope>test</classpathScope>
+                  <!-- An earlier build may have left older copies of the demo's helpers there. -->
+                  <addOutputToClasspath>false</addOutputToClasspath>
                   <additionalClasspathElements>
                     <element>${project.build.directory}/demo-classes</element>
                   </additionalClasspathElements>

@@ -14,10 +14,11 @@
   <property name="runtime" value="${dev.usagetelemetry:usage-telemetry-runtime:jar}"/>
   <property name="lowering" value="${dev.usagetelemetry:usage-telemetry-lowering:jar}:${org.ow2.asm:asm:jar}:${org.ow2.asm:asm-tree:jar}:${org.ow2.asm:asm-commons:jar}"/>
 
-  <!-- In Maven's own JVM, Ant would install a security manager, and Java warns of that. -->
+  <!-- In Maven's own JVM, Ant would install a security manager, and Java warns of that. These JVMs
+       choose no garbage collector: JAVA_TOOL_OPTIONS may name one, and a JVM refuses two. -->
   <presetdef name="run">
     <java fork="true" failonerror="true">
-      <jvmarg line="${quick-jvm}"/>
+      <jvmarg line="-XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m"/>
     </java>
   </presetdef>
 
@@ -56,7 +57,21 @@
     </sequential>
   </macrodef>
 
-  <target name="lay-out">
+  <available property="has-history" file="${basedir}/../.git"/>
+
+  <!-- Names the folder, so that an archive inside another repository does not get that commit. -->
+  <target name="ask-git" if="has-history">
+    <exec executable="git" outputproperty="head" errorproperty="git-errors" failifexecutionfails="false">
+      <arg value="--git-dir=${basedir}/../.git"/>
+      <arg line="rev-parse --revs-only HEAD"/>
+    </exec>
+  </target>
+
+  <target name="lay-out" depends="ask-git">
+    <!-- A source archive, or a repository without a commit, gives a jar that says so. -->
+    <condition property="jar-revision" value="${head}" else="unknown">
+      <matches string="${head}" pattern="^[0-9a-f]+$"/>
+    </condition>
     <delete dir="${layout}" quiet="true"/>
     <unzip src="${runtime}" dest="${layout}">
       <patternset includes="dev/usagetelemetry/entry/*.class" excludes="**/package-info.class,**/HookedClasses.class"/>
@@ -212,7 +227,7 @@
     <copy file="${basedir}/../MANIFEST.template" tofile="${project.build.directory}/MANIFEST.MF" overwrite="true">
       <filterset>
         <filter token="version" value="${project.version}"/>
-        <filter token="revision" value="${git.commit.id.full}"/>
+        <filter token="revision" value="${jar-revision}"/>
       </filterset>
     </copy>
   </target>

@@ -78,26 +78,6 @@
     <finalName>usage-telemetry-agent</finalName>
     <plugins>
       <plugin>
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>revision</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <!-- A source archive has no history; its jar then says so. -->
-          <failOnNoGitDirectory>false</failOnNoGitDirectory>
-          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-          <includeOnlyProperties>
-            <includeOnlyProperty>git.commit.id.full</includeOnlyProperty>
-          </includeOnlyProperties>
-          <commitIdGenerationMode>full</commitIdGenerationMode>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- The bill of materials, for scanners that look for known vulnerabilities. Comes before
              the layout, which puts it into the jar. -->
         <groupId>org.cyclonedx</groupId>
@@ -129,7 +109,6 @@
             <configuration>
               <skip>${skipBuild}</skip>
               <target>
-                <property name="git.commit.id.full" value="unknown"/>
                 <ant antfile="${project.basedir}/jar-layout.xml"/>
               </target>
             </configuration>
@@ -148,6 +127,29 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- Copies the runtime's tests, so that they can run on the lowered classes below. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests-for-lowered-classes</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${skipUnitTests}</skip>
+              <mainClass>dev.usagetelemetry.lowering.Callers</mainClass>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>${project.basedir}/runtime/target/test-classes</argument>
+                <argument>${project.build.directory}/lowered-tests</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
@@ -161,7 +163,7 @@
             </goals>
             <configuration>
               <classesDirectory>${project.build.directory}/lowered-classes</classesDirectory>
-              <testClassesDirectory>${project.basedir}/runtime/target/test-classes</testClassesDirectory>
+              <testClassesDirectory>${project.build.directory}/lowered-tests</testClassesDirectory>
               <workingDirectory>${project.basedir}/runtime</workingDirectory>
               <reportsDirectory>${project.build.directory}/lowered-reports</reportsDirectory>
               <includes>

@@ -13,6 +13,8 @@
   <name>Usage Telemetry Agent: what the collector's modules share</name>
 
   <properties>
+    <!-- The root locale, which Main sets, and the native access that the jar's manifest allows. -->
+    <tests.jvm-options>-Duser.language= -Duser.script= -Duser.country= -Duser.variant= --enable-native-access=ALL-UNNAMED</tests.jvm-options>
     <vertx.version>5.2.5</vertx.version>
     <vertx-web.version>5.2.3</vertx-web.version>
     <micrometer.version>1.18.0</micrometer.version>

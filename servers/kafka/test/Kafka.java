@@ -17,6 +17,9 @@ import java.util.Map;
 /** A real Kafka node: configures, formats and starts it, with or without the agent. */
 public final class Kafka implements RealServer {
 
+  /** Kafka itself does not start in Turkish, with or without the agent. */
+  private static final String ENGLISH = "-Duser.language=en";
+
   /** A cluster id is 16 random bytes in base64; tests check that this one never leaves. */
   public static final String CLUSTER_ID = "PLANTEDclusterId0123aQ";
 
@@ -209,6 +212,7 @@ public final class Kafka implements RealServer {
     var command =
         new JavaCommand(directory)
             .on(jdk)
+            .option(ENGLISH)
             .option("-Xmx300m", "-Dkafka.logs.dir=" + directory.resolve("logs"))
             .option("-Dlog4j2.configurationFile=" + logging())
             .option(jvmOptions.toArray(String[]::new))
@@ -231,6 +235,7 @@ public final class Kafka implements RealServer {
   private void format(Path config) throws IOException {
     var command =
         new JavaCommand(directory)
+            .option(ENGLISH)
             .main(classPath(version), "kafka.tools.StorageTool")
             .argument("format", "-t", CLUSTER_ID, "-c", config.toString());
     if (standalone) {

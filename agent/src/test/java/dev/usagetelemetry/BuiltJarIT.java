@@ -110,7 +110,7 @@ class BuiltJarIT {
     assertThat(manifest.getValue("Can-Retransform-Classes")).isEqualTo("true");
     assertThat(manifest.getValue("Implementation-Title")).isEqualTo("Usage Telemetry Agent");
     assertThat(manifest.getValue("Implementation-Version")).matches("\\d+\\.\\d+\\.\\d+.*");
-    assertThat(manifest.getValue("Implementation-Revision")).matches("[0-9a-f]{40}|unknown");
+    assertThat(manifest.getValue("Implementation-Revision")).matches("[0-9a-f]{40,64}|unknown");
     assertThat(manifest.getValue("Boot-Class-Path")).isNull();
   }
 

@@ -91,6 +91,11 @@ public final class Built {
     return path("it.module").resolveSibling("docs");
   }
 
+  /** The patterns of the user's environment variables that no test may see. */
+  public static Path hiddenVariables() {
+    return path("it.module").resolveSibling(".mvn/hidden-variables.txt");
+  }
+
   /** The script that finds JDKs. */
   public static Path findJdk() {
     return path("it.module").resolveSibling(".ci/find-jdk");

@@ -23,6 +23,7 @@ public final class Conda {
                     .program(Path.of("micromamba"), "create", "--quiet", "--yes", wanted)
                     .argument("--prefix", folder.resolve("prefix").toString())
                     .argument("--channel", "conda-forge", "--override-channels")
+                    .downloading()
                     .waitingUpTo(TO_DOWNLOAD)
                     .succeed())
         .resolve("prefix");

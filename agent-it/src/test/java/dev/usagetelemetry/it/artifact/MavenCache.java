@@ -68,6 +68,6 @@ final class MavenCache {
             .program(Path.of(System.getProperty("it.maven.home"), "bin", MVN), arguments)
             .argument("--batch-mode", "--quiet")
             .argument("-Dmaven.repo.local=" + System.getProperty("it.maven.repository"));
-    command.withQuickJvms().waitingUpTo(TO_DOWNLOAD).succeed();
+    command.withQuickJvms().downloading().waitingUpTo(TO_DOWNLOAD).succeed();
   }
 }

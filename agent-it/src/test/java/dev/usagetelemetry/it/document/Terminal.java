@@ -141,11 +141,13 @@ public final class Terminal implements AutoCloseable {
             .variable("PATH", path)
             .variable("JAVA_HOME", Built.jdk().toString())
             .withQuickJvms();
+    var usersOptions = System.getenv().getOrDefault("MAVEN_OPTS", "");
     // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
     return commands.startsWith("mvn ")
         ? shell
+            .downloading()
             .variable("JAVA_HOME", System.getProperty("java.home"))
-            .variable("MAVEN_OPTS", "-Dmaven.repo.local=" + mavenRepository)
+            .variable("MAVEN_OPTS", usersOptions + " -Dmaven.repo.local=" + mavenRepository)
         : network.map(own -> own.join(shell)).orElse(shell);
   }
 

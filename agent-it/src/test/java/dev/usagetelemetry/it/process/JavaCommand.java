@@ -85,6 +85,12 @@ public final class JavaCommand {
     return variable("JDK_JAVA_OPTIONS", QUICK_COMPILER);
   }
 
+  /** Lets the command reach a package repository as the user's own Maven does. */
+  public JavaCommand downloading() {
+    environment.putAll(Surroundings.forDownloads(System.getenv()));
+    return this;
+  }
+
   /** For a command that may rightly take longer than most, such as a download. */
   public JavaCommand waitingUpTo(Duration atMost) {
     timeout = atMost;
@@ -171,7 +177,7 @@ public final class JavaCommand {
     line.addAll(program);
     Files.createDirectories(directory);
     var builder = new ProcessBuilder(line).directory(directory.toFile());
-    builder.environment().keySet().removeIf(JavaCommand::reachesJvms);
+    Surroundings.hideIn(builder.environment());
     builder.environment().putAll(environment);
     if (quick) {
       builder
@@ -204,17 +210,6 @@ public final class JavaCommand {
       throw new IOException("%s %s ended with %s".formatted(executable, program, result));
     }
     return result;
-  }
-
-  /** The environment of the test's machine must not affect the result. */
-  private static boolean reachesJvms(String variable) {
-    return variable.equals("JAVA_TOOL_OPTIONS")
-        || variable.equals("JDK_JAVA_OPTIONS")
-        || variable.equals("_JAVA_OPTIONS")
-        || variable.equals("DO_NOT_TRACK")
-        || variable.equals("RHT_INSIGHTS_JAVA_OPT_OUT")
-        || variable.startsWith("USAGE_TELEMETRY_")
-        || variable.endsWith("_TELEMETRY_OPTOUT");
   }
 
   /** How a command ended. */
