@@ -13,6 +13,8 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- This code runs in its user's language, where %d can give other digits than 0 to 9. -->
+    <error-prone.options>-Xep:DefaultLocale:ERROR</error-prone.options>
     <!-- For OSHI. Version 2 obeys the host's slf4j.provider, and then prints warnings. -->
     <oshi-slf4j.version>1.7.36</oshi-slf4j.version>
     <!-- Libraries that the tests load as a server would, each in its own class loader. Not

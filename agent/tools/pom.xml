@@ -13,6 +13,8 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- This code runs in its user's language, where %d can give other digits than 0 to 9. -->
+    <error-prone.options>-Xep:DefaultLocale:ERROR</error-prone.options>
   </properties>
 
   <dependencies>

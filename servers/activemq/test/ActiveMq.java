@@ -83,7 +83,7 @@ final class ActiveMq extends LoggedServer {
             classPath(),
             "org.apache.activemq.console.command.ShellCommand",
             "start",
-            "broker:(tcp://127.0.0.1:%d,stomp://127.0.0.1:%d%s)/%s?dataDirectory=%s"
+            "broker:(tcp://127.0.0.1:%s,stomp://127.0.0.1:%s%s)/%s?dataDirectory=%s"
                 .formatted(ports.get(0), ports.get(1), network, name, store));
   }
 
@@ -95,7 +95,7 @@ final class ActiveMq extends LoggedServer {
     var transports = new StringBuilder();
     for (var i = 0; i < connectors.size(); i++) {
       var uri = connectors.get(i).replace("PORT", ports.get(i).toString());
-      transports.append("<transportConnector name='PLANTED-%d' uri='%s'/>".formatted(i, uri));
+      transports.append("<transportConnector name='PLANTED-%s' uri='%s'/>".formatted(i, uri));
     }
     var file =
         configure(

@@ -94,7 +94,7 @@ final class Artemis extends LoggedServer {
 
   private Artemis inCluster(int portOfOther, String settings) {
     other =
-        "<connector name=\"PLANTED-other\">tcp://127.0.0.1:%d</connector>".formatted(portOfOther);
+        "<connector name=\"PLANTED-other\">tcp://127.0.0.1:%s</connector>".formatted(portOfOther);
     special = settings + CLUSTER;
     return this;
   }

@@ -61,10 +61,10 @@ final class Hadoop extends LoggedServer {
         dfs.nameservices=planted
         dfs.ha.namenodes.planted=one,two
         dfs.ha.namenode.id=one
-        dfs.namenode.rpc-address.planted.one=localhost:%d
-        dfs.namenode.rpc-address.planted.two=localhost:%d
-        dfs.namenode.http-address.planted.one=localhost:%d
-        dfs.namenode.http-address.planted.two=localhost:%d
+        dfs.namenode.rpc-address.planted.one=localhost:%s
+        dfs.namenode.rpc-address.planted.two=localhost:%s
+        dfs.namenode.http-address.planted.one=localhost:%s
+        dfs.namenode.http-address.planted.two=localhost:%s
         dfs.namenode.shared.edits.dir=file://%s
         """
             .formatted(

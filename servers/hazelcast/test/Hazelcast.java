@@ -122,7 +122,7 @@ final class Hazelcast extends LoggedServer {
                 + File.pathSeparator
                 + Artifacts.classPath(
                     "hazelcast-cli", "info.picocli:picocli:4.7.6", "org.jline:jline-reader:3.26.2"),
-            "com.hazelcast.client.console.HazelcastCommandLine -t %s@127.0.0.1:%d %s"
+            "com.hazelcast.client.console.HazelcastCommandLine -t %s@127.0.0.1:%s %s"
                 .formatted(CLUSTER, port, words));
   }
 

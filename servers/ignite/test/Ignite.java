@@ -127,7 +127,7 @@ final class Ignite extends LoggedServer {
             Artifacts.classPath(
                 "ignite-control-" + version(),
                 "org.apache.ignite:ignite-control-utility:" + version()),
-            "org.apache.ignite.internal.commandline.CommandHandler --host 127.0.0.1 --port %d %s"
+            "org.apache.ignite.internal.commandline.CommandHandler --host 127.0.0.1 --port %s %s"
                 .formatted(clientPort, words));
   }
 

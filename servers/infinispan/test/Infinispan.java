@@ -108,7 +108,7 @@ final class Infinispan extends LoggedServer {
     var server = directory().resolve("PLANTED-server");
     // The folder for extensions; 16 does not start without it.
     Files.createDirectories(server.resolve("lib"));
-    var nodes = clusterPorts.stream().map("127.0.0.1[%d]"::formatted).collect(joining(","));
+    var nodes = clusterPorts.stream().map("127.0.0.1[%s]"::formatted).collect(joining(","));
     configure(
         "PLANTED-server/conf/" + file,
         Map.of("node", clusterPort, "nodes", nodes, "endpoint", endpoint, "schema", schema()));

@@ -83,7 +83,7 @@ final class Keycloak extends LoggedServer {
     variables.put("KC_DB_URL", database + ";NON_KEYWORDS=VALUE");
     variables.put(
         "JAVA_OPTS_APPEND",
-        "-Djgroups.bind.address=127.0.0.1 -Djgroups.bind.port=%d -Djgroups.fd.port-offset=%d"
+        "-Djgroups.bind.address=127.0.0.1 -Djgroups.bind.port=%s -Djgroups.fd.port-offset=%s"
             .formatted(ports.get(0), ports.get(1) - ports.get(0)));
     return this;
   }

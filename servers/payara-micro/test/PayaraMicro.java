@@ -125,7 +125,7 @@ final class PayaraMicro extends LoggedServer {
         ClientSources.compile(
             run().jdk(), jar, "payara-micro/PayaraProgram.java", directory().resolve("program"));
     var members =
-        gridPorts.stream().sorted().map("127.0.0.1:%d"::formatted).collect(Collectors.joining(","));
+        gridPorts.stream().sorted().map("127.0.0.1:%s"::formatted).collect(Collectors.joining(","));
     return command
         // If the jar is started directly, its manifest has these options.
         .option("--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED")

@@ -65,7 +65,7 @@ public final class Tomcat implements RealServer {
 
   /** Gives its HTTP connector the threads of an executor of the service. */
   public Tomcat withSharedExecutor(int maxThreads) {
-    executor = "<Executor name=\"PLANTED-pool\" maxThreads=\"%d\"/>".formatted(maxThreads);
+    executor = "<Executor name=\"PLANTED-pool\" maxThreads=\"%s\"/>".formatted(maxThreads);
     connectorAttributes = "executor=\"PLANTED-pool\"";
     return this;
   }
@@ -78,7 +78,7 @@ public final class Tomcat implements RealServer {
 
   public Tomcat withAjp() {
     extraConnectors +=
-        "<Connector address=\"127.0.0.1\" protocol=\"AJP/1.3\" port=\"%d\" secretRequired=\"false\"/>"
+        "<Connector address=\"127.0.0.1\" protocol=\"AJP/1.3\" port=\"%s\" secretRequired=\"false\"/>"
             .formatted(Ports.free(1).get(0));
     return this;
   }
@@ -240,14 +240,14 @@ public final class Tomcat implements RealServer {
   private static final String SERVER =
       """
       <?xml version="1.0" encoding="UTF-8"?>
-      <Server port="%d" shutdown="SHUTDOWN" address="127.0.0.1">
+      <Server port="%s" shutdown="SHUTDOWN" address="127.0.0.1">
         <GlobalNamingResources>
           <Resource name="jdbc/PLANTED-source" auth="Container" type="javax.sql.DataSource"
               driverClassName="org.h2.Driver" url="jdbc:h2:mem:x"/>
         </GlobalNamingResources>
         <Service name="Catalina">
           %s
-          <Connector address="127.0.0.1" port="%d" protocol="HTTP/1.1" %s>%s</Connector>
+          <Connector address="127.0.0.1" port="%s" protocol="HTTP/1.1" %s>%s</Connector>
           %s
           <Engine name="Catalina" defaultHost="planted-host" jvmRoute="PLANTED-route">
             %s
@@ -260,7 +260,7 @@ public final class Tomcat implements RealServer {
 
   private static final String TLS =
       """
-      <Connector address="127.0.0.1" port="%d" protocol="HTTP/1.1" SSLEnabled="true">
+      <Connector address="127.0.0.1" port="%s" protocol="HTTP/1.1" SSLEnabled="true">
         <SSLHostConfig>
           <Certificate certificateKeystoreFile="%s" certificateKeystorePassword="%s"/>
         </SSLHostConfig>
@@ -274,12 +274,12 @@ public final class Tomcat implements RealServer {
         <Channel className="org.apache.catalina.tribes.group.GroupChannel">
           <Membership className="org.apache.catalina.tribes.membership.StaticMembershipService">
             <LocalMember className="org.apache.catalina.tribes.membership.StaticMember"
-                domain="d" uniqueId="{0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,%d}"/>
-            <Member className="org.apache.catalina.tribes.membership.StaticMember" port="%d"
-                host="127.0.0.1" domain="d" uniqueId="{0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,%d}"/>
+                domain="d" uniqueId="{0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,%s}"/>
+            <Member className="org.apache.catalina.tribes.membership.StaticMember" port="%s"
+                host="127.0.0.1" domain="d" uniqueId="{0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,%s}"/>
           </Membership>
           <Receiver className="org.apache.catalina.tribes.transport.nio.NioReceiver"
-              address="127.0.0.1" port="%d" autoBind="0" selectorTimeout="5000" maxThreads="6"/>
+              address="127.0.0.1" port="%s" autoBind="0" selectorTimeout="5000" maxThreads="6"/>
           <Sender className="org.apache.catalina.tribes.transport.ReplicationTransmitter">
             <Transport className="org.apache.catalina.tribes.transport.nio.PooledParallelSender"/>
           </Sender>

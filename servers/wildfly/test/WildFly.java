@@ -146,7 +146,7 @@ final class WildFly extends LoggedServer {
   private String clusteredOnLoopback(String xml) {
     ports.put("jgroups-tcp", clusterPorts.get(0));
     var hosts =
-        clusterPorts.stream().map("127.0.0.1[%d]"::formatted).collect(Collectors.joining(","));
+        clusterPorts.stream().map("127.0.0.1[%s]"::formatted).collect(Collectors.joining(","));
     return xml.replace("stack=\"udp\"", "stack=\"tcp\"")
         .replace("advertise-socket=\"modcluster\"", "advertise=\"false\"")
         .replace(

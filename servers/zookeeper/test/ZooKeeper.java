@@ -51,7 +51,7 @@ final class ZooKeeper extends LoggedServer {
     for (var i = 0; i < size; i++) {
       var role = i < voters ? "participant" : "observer";
       members.add(
-          "server.%d=127.0.0.1:%d:%d:%s"
+          "server.%s=127.0.0.1:%s:%s:%s"
               .formatted(i + 1, ports.get(3 * i + 1), ports.get(3 * i + 2), role));
     }
     var nodes = new ArrayList<ZooKeeper>();

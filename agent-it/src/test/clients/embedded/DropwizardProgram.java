@@ -20,7 +20,7 @@ final class DropwizardProgram extends Embedding<DropwizardProgram.Shop> {
 
   @Override
   DropwizardProgram.Shop start(int port) throws Exception {
-    var settings = "server: {type: simple, connector: {type: http, bindHost: %s, port: %d}}";
+    var settings = "server: {type: simple, connector: {type: http, bindHost: %s, port: %s}}";
     Files.writeString(Path.of("shop.yml"), settings.formatted(HOST, port));
     var shop = new Shop();
     shop.run("server", "shop.yml");

@@ -15,9 +15,9 @@ final class KafkaProgram extends Embedding<KafkaRaftServer> {
       """
       process.roles=broker,controller
       node.id=1
-      listeners=PLAINTEXT://%1$s:%2$d,CONTROLLER://%1$s:%3$d
+      listeners=PLAINTEXT://%1$s:%2$s,CONTROLLER://%1$s:%3$s
       controller.listener.names=CONTROLLER
-      controller.quorum.voters=1@%1$s:%3$d
+      controller.quorum.voters=1@%1$s:%3$s
       log.dirs=data
       log.cleaner.dedupe.buffer.size=2000000
       """;

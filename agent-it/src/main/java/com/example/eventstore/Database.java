@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.UUID;
 
 /** The log: chunks hold the events, and an epoch begins when a node becomes the leader. */
@@ -32,7 +33,7 @@ final class Database extends Component {
       throw new UncheckedIOException(unwritable);
     }
     for (var i = 0; i <= FULL_CHUNKS; i++) {
-      chunks.add(directory.resolve("chunk-%06d.000000".formatted(i)));
+      chunks.add(directory.resolve(String.format(Locale.ROOT, "chunk-%06d.000000", i)));
     }
     for (var i = 0; i < PAST_EPOCHS; i++) {
       epochs.begin(i == 0 ? UUID.fromString(FIRST_EPOCH_ID) : UUID.randomUUID());

@@ -115,7 +115,7 @@ public class DocumentedCommandsIT {
   private static String run(Terminal terminal, String commands) throws IOException {
     var jdk = commands.contains("-XX:AOT") ? Jdk.of(WITH_AOT_CACHES) : Optional.of(Built.jdk());
     if (jdk.isEmpty()) {
-      System.out.printf("Skipped: needs JDK %d%n%s", WITH_AOT_CACHES, commands);
+      System.out.printf("Skipped: needs JDK %s%n%s", WITH_AOT_CACHES, commands);
       return "";
     }
     return terminal.run(

@@ -132,7 +132,7 @@ class PassingMomentsIT {
                 value: 1
                 labels: {state: $1}
             """);
-    return "-javaagent:%s=127.0.0.1:%d:%s"
+    return "-javaagent:%s=127.0.0.1:%s:%s"
         .formatted(folder.resolve("jmx_prometheus_javaagent-1.0.1.jar"), exporterPort, rules);
   }
 

@@ -92,7 +92,7 @@ class PreviewIT {
       var answer = Receiver.parse(tool().run("preview", "--json", process.pidOfJvm()).out());
       fastest = Math.min(fastest, answer.at("/millis").asLong());
       System.out.printf(
-          "preview: %d ms in the server, %d ms in total, including the start of its own JVM%n",
+          "preview: %s ms in the server, %s ms in total, including the start of its own JVM%n",
           answer.at("/millis").asLong(), (System.nanoTime() - begin) / 1_000_000);
     }
     assertThat(fastest).isLessThan(1000);

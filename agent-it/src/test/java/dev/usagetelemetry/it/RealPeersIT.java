@@ -73,12 +73,12 @@ class RealPeersIT {
         Files.writeString(
             directory.resolve("tinyproxy.conf"),
             """
-            Port %d
+            Port %s
             Listen 127.0.0.1
             Timeout 60
             LogFile "%s"
             LogLevel Connect
-            ConnectPort %d
+            ConnectPort %s
             BasicAuth bob p4ss
             """
                 .formatted(proxyPort, directory.resolve("tinyproxy.log"), port));
@@ -109,7 +109,7 @@ class RealPeersIT {
                 timeout client 10s
                 timeout server 10s
               frontend messages
-                bind 127.0.0.1:%d
+                bind 127.0.0.1:%s
                 default_backend receiver
               backend receiver
                 server one %s
@@ -208,7 +208,7 @@ class RealPeersIT {
   private String virtualHost(String certificate, String name) {
     return """
     server {
-      listen 127.0.0.1:%1$d ssl;
+      listen 127.0.0.1:%1$s ssl;
       server_name %2$s;
       ssl_certificate %3$s/%4$s.pem;
       ssl_certificate_key %3$s/%4$s.key;

@@ -31,12 +31,12 @@ class RollingRestartIT {
   private static final String BALANCER =
       """
       upstream intakes {
-        server 127.0.0.1:%d max_fails=0;
-        server 127.0.0.1:%d max_fails=0;
+        server 127.0.0.1:%s max_fails=0;
+        server 127.0.0.1:%s max_fails=0;
       }
       proxy_next_upstream error timeout http_503 non_idempotent;
       server {
-        listen 127.0.0.1:%d;
+        listen 127.0.0.1:%s;
         location / { proxy_pass http://intakes; }
       }
       """;

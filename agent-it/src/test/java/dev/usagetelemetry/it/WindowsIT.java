@@ -116,7 +116,7 @@ class WindowsIT {
     Files.copy(Built.agent(), folder.resolve("agent.jar"));
     Files.writeString(
         folder.resolve("tomcat.bat"),
-        "%s \"-javaagent:agent.jar=ledger=ledger,%s\" -cp \"%s\" %s %d base %s\r\n"
+        "%s \"-javaagent:agent.jar=ledger=ledger,%s\" -cp \"%s\" %s %s base %s\r\n"
             .formatted(
                 JAVA,
                 EmbeddedServer.reportingTo(receiver),

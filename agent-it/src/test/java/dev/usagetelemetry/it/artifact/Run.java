@@ -56,7 +56,7 @@ public record Run(String version, int feature, Path jdk) {
       }
     }
     throw new AssertionError(
-        "%s needs a JDK from %d to %d, and none is installed".formatted(version, lowest, highest));
+        "%s needs a JDK from %s to %s, and none is installed".formatted(version, lowest, highest));
   }
 
   /** Names the case in the test report. */

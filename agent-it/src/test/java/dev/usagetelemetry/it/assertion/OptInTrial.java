@@ -67,7 +67,7 @@ public final class OptInTrial {
           assertThat(process.console()).contains(answer.words);
         }
         System.out.printf(
-            "%s, asked first, %s: %d ms%n",
+            "%s, asked first, %s: %s ms%n",
             product, answer.name().toLowerCase(Locale.ROOT), (System.nanoTime() - begin) / 1000000);
         if (calls == null) {
           assertThat(receiver.bodies()).isNotEmpty();

@@ -25,7 +25,7 @@ public final class ServerTable {
     var row =
         String.format(
             Locale.ROOT,
-            "| %s | %d | %+d | %+.1f MB |\n",
+            "| %s | %s | %+d | %+.1f MB |\n",
             server.version(),
             nodes,
             added.classes(),

@@ -68,7 +68,7 @@ public record ManyRoutes(Path directory, int routes) {
     var code = new StringBuilder(SERVER);
     for (var i = 0; i < routes; i++) {
       code.append(
-          "class Route%d implements Command { @Get %s public void get() {} }%n"
+          "class Route%s implements Command { @Get %s public void get() {} }%n"
               .formatted(i, i == 0 ? "@Deprecated" : ""));
     }
     var source =

@@ -64,7 +64,7 @@ class BadDaysIT {
     }
 
     String version() {
-      return "4.%d.0".formatted(node % 3);
+      return "4.%s.0".formatted(node % 3);
     }
 
     UUID receipt() {
@@ -74,7 +74,7 @@ class BadDaysIT {
     String body() {
       return """
           {"version":"%s","uptime":"3.01:00:00.%07d","countedFor":"01:00:00.0000001","receipt":"%s",\
-          "cluster":{"nodeId":"%s"},"transactions":{"Commit":%d},"environment":{"totalMemory":4096},\
+          "cluster":{"nodeId":"%s"},"transactions":{"Commit":%s},"environment":{"totalMemory":4096},\
           "requests":{"deprecatedVersion":%s}}"""
           .formatted(version(), number + 1, receipt(), id(), 1L << number, number % 5 == 0);
     }
@@ -335,7 +335,7 @@ class BadDaysIT {
             truth.entrySet().stream()
                 .map(
                     row ->
-                        "%s %d %s"
+                        "%s %s %s"
                             .formatted(
                                 row.getKey(),
                                 row.getValue().stream()

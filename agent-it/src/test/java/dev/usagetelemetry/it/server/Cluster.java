@@ -124,7 +124,7 @@ record Cluster<S extends RealServer>(List<RunningServer<S>> nodes) implements Au
     var others = without(leader);
     var smaller =
         ExpectedMessage.part(
-            "{configuration: {clusterSize: %d}, gossip: '<members %s>'}"
+            "{configuration: {clusterSize: %s}, gossip: '<members %s>'}"
                 .formatted(others.nodes.size(), String.join(" ", others.states())));
     others.awaitAll(
         "another leader in a later epoch",

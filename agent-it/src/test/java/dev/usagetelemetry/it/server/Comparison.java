@@ -156,13 +156,13 @@ final class Comparison {
     var left = new TreeSet<>(own.keySet());
     left.removeAll(compared);
     System.out.printf(
-        "%s: %d of %d fields compared, %d of them in use; left: %s%n",
+        "%s: %s of %s fields compared, %s of them in use; left: %s%n",
         id, compared.size(), own.size(), used, left);
     softly.assertAll();
     assertThat(compared).hasSizeGreaterThanOrEqualTo(least);
     assertThat(used).isGreaterThanOrEqualTo(leastUsed);
     var page = Files.readString(Built.documents().resolve("examples/README.md"));
-    assertThat(page).contains("| %d | %d |".formatted(own.size(), compared.size()));
+    assertThat(page).contains("| %s | %s |".formatted(own.size(), compared.size()));
     assertThat(left).allMatch(field -> page.contains("`" + field + "`"), "named in docs/examples");
   }
 

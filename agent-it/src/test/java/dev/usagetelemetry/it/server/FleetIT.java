@@ -118,7 +118,7 @@ class FleetIT {
             expected.entrySet().stream()
                 .map(
                     each ->
-                        "telemetry_messages_total{product=\"%s\"} %d.0"
+                        "telemetry_messages_total{product=\"%s\"} %s.0"
                             .formatted(each.getKey(), each.getValue()))
                 .toList());
     // For whoever wants to look at it.
@@ -148,7 +148,7 @@ class FleetIT {
 
   private Void runJshell() throws IOException {
     var script =
-        "Thread.sleep(%d); System.out.println(6 * 7)\n/exit\n".formatted(OVER_A_MINUTE.toMillis());
+        "Thread.sleep(%s); System.out.println(6 * 7)\n/exit\n".formatted(OVER_A_MINUTE.toMillis());
     var file = Files.writeString(folder().resolve("script.jsh"), script);
     var jshell = OldJava.jdk(21).resolve("bin/jshell");
     assertThat(assertSilent(new JavaCommand(folder()).program(jshell, file.toString())))

@@ -31,7 +31,7 @@ class JourneysIT {
     Files.createDirectories(configuration.getParent());
     Files.writeString(
         configuration,
-        "host 127.0.0.1\nport %d\nallow_anonymous true\ntelemetry_enabled false\ndata_path %s\n"
+        "host 127.0.0.1\nport %s\nallow_anonymous true\ntelemetry_enabled false\ndata_path %s\n"
             .formatted(Ports.free(1).get(0), directory));
     var server =
         new Server(classPath, List.of("-Dmoquette.path=" + directory, "io.moquette.broker.Server"));

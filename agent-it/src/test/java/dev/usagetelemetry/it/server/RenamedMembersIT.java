@@ -48,7 +48,7 @@ class RenamedMembersIT {
       }
     }
 
-    System.out.printf("%s: %d renamings%n", id, renamings.size());
+    System.out.printf("%s: %s renamings%n", id, renamings.size());
     assertThat(renamings).hasSizeGreaterThanOrEqualTo(5);
     // The profile only asks whether this capture exists, which says that it may be missing.
     assertThat(unnoticed)

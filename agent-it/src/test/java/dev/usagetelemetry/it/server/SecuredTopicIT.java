@@ -125,7 +125,7 @@ class SecuredTopicIT {
     var now = Instant.now().getEpochSecond();
     var token = new JsonWebSignature();
     token.setPayload(
-        "{\"iss\":\"test\",\"aud\":\"kafka\",\"sub\":\"writer\",\"iat\":%d,\"exp\":%d}"
+        "{\"iss\":\"test\",\"aud\":\"kafka\",\"sub\":\"writer\",\"iat\":%s,\"exp\":%s}"
             .formatted(now, now + 3600));
     token.setAlgorithmHeaderValue("RS256");
     token.setKeyIdHeaderValue(key.getKeyId());

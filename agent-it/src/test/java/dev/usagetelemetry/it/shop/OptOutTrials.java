@@ -129,7 +129,7 @@ public final class OptOutTrials {
         name,
         () ->
             assertThat(result)
-                .as("%s, with the seed %d", name, seed)
+                .as("%s, with the seed %s", name, seed)
                 .succeedsWithin(Duration.ofHours(1)));
   }
 

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.entry;
 
 import java.io.PrintStream;
+import java.util.Locale;
 
 /** The command line: {@code java -jar usage-telemetry-agent.jar COMMAND}. */
 public final class Main {
@@ -15,6 +16,10 @@ public final class Main {
       System.err.println(SteppingAside.tooOldForCommands(specification));
       Runtime.getRuntime().halt(2);
     }
+    // The commands' output is English and is read by scripts. In Persian, for example, picocli
+    // would
+    // write a completion script with digits that Bash does not know.
+    Locale.setDefault(Locale.ROOT);
     Object status =
         Class.forName(COMMAND_LINE, true, new IsolatedLoader(Premain.ownJar()))
             .getMethod("run", String[].class, PrintStream.class, PrintStream.class)

@@ -318,7 +318,7 @@ public final class ProfileReader {
     if (name.length() > MAX_NAME_LENGTH) {
       throw new ProfileException(
           line,
-          "a name has at most %d characters, not %d: \"%s\""
+          "a name has at most %s characters, not %s: \"%s\""
               .formatted(MAX_NAME_LENGTH, name.length(), ShownText.shortened(name)));
     }
   }

@@ -22,13 +22,13 @@ final class SizeLimits {
     if (part instanceof MessagePart.Members all && all.states().size() > MAX_MEMBERS) {
       leftOut.put(
           key,
-          "%d of %d members: a message has at most %d"
+          "%s of %s members: a message has at most %s"
               .formatted(all.states().size() - MAX_MEMBERS, all.states().size(), MAX_MEMBERS));
       return all.first(MAX_MEMBERS);
     } else if (part instanceof VersionTally all && all.counts().size() > VersionTally.MAX_SIZE) {
       leftOut.put(
           key,
-          "the rarest %d of %d versions: a tally has at most %d"
+          "the rarest %s of %s versions: a tally has at most %s"
               .formatted(
                   all.counts().size() - VersionTally.MAX_SIZE,
                   all.counts().size(),

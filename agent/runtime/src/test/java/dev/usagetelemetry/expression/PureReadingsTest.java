@@ -379,7 +379,7 @@ class PureReadingsTest {
   void lets_that_each_use_the_one_before_twice_take_no_time() throws Exception {
     var lets = new StringBuilder("\"a0\": \"missing.x\"");
     for (var i = 1; i < 60; i++) {
-      lets.append(", \"a%d\": \"a%d = a%d\"".formatted(i, i - 1, i - 1));
+      lets.append(", \"a%s\": \"a%s = a%s\"".formatted(i, i - 1, i - 1));
     }
     var profile =
         OneServer.profile(

@@ -86,7 +86,7 @@ class TransmissionTest {
           """)
   void a_collectors_reason_is_told_in_the_agents_own_words(int status, String code, String words)
       throws Exception {
-    var answer = "HTTP/1.1 %d No\r\nUsage-Telemetry-Refusal: %s\r\n\r\nno".formatted(status, code);
+    var answer = "HTTP/1.1 %s No\r\nUsage-Telemetry-Refusal: %s\r\n\r\nno".formatted(status, code);
     var failed = (Outcome.Failed) Sending.MESSAGE.answeredBy(answer);
     assertThat(failed.reason()).isEqualTo(words);
     assertThat(failed.concernsAllMessages()).isFalse();

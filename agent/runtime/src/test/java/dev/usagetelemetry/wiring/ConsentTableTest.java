@@ -144,7 +144,7 @@ class ConsentTableTest {
         assertThat(words).as(row.toString()).containsIgnoringCase("nothing is sent");
       }
     }
-    System.out.printf("Consent: %d combinations, in %d something may leave%n", all.size(), may);
+    System.out.printf("Consent: %s combinations, in %s something may leave%n", all.size(), may);
   }
 
   private static Class<?> expected(Row row) {

@@ -137,7 +137,7 @@ public final class CheckCommand extends Command {
           + " Use --classpath or --versions to check it against class files.";
     }
     var summary =
-        "%d %s; checked %d hooks and expressions against %d %s of the server: %s"
+        "%s %s; checked %s hooks and expressions against %s %s of the server: %s"
             .formatted(
                 findings,
                 findings == 1 ? "finding" : "findings",
@@ -148,7 +148,7 @@ public final class CheckCommand extends Command {
     return check.partlyFollowed() == 0
         ? summary
         : summary
-            + "\n%d of these could be checked only in part; mistakes in the rest are not found"
+            + "\n%s of these could be checked only in part; mistakes in the rest are not found"
                 .formatted(check.partlyFollowed());
   }
 

@@ -206,7 +206,7 @@ public final class ListMaker {
               + notes().stream().findFirst().map(note -> "; " + note).orElse(""));
     } else if (byName.size() > MAX_ENTRIES) {
       throw request.error(
-          "a list has at most %d entries, not %d: name fewer packages after \"in\""
+          "a list has at most %s entries, not %s: name fewer packages after \"in\""
               .formatted(MAX_ENTRIES, byName.size()));
     }
     return ListTokens.of(byName.values(), reserved);

@@ -111,12 +111,12 @@ public final class LedgerCommand extends Command {
     } else if (problem.isEmpty()) {
       out()
           .printf(
-              "%d lines, starting with number %d: none changed, none missing.%n",
+              "%s lines, starting with number %s: none changed, none missing.%n",
               proof.lines(), proof.first());
       if (proof.first() > 1) {
         out()
             .printf(
-                "Earlier lines were in older files, of which the agent keeps %d.%n",
+                "Earlier lines were in older files, of which the agent keeps %s.%n",
                 LedgerFiles.KEPT);
       }
       cutShort(proof, out());
@@ -143,7 +143,7 @@ public final class LedgerCommand extends Command {
 
   private static void cutShort(LedgerProof proof, PrintWriter to) {
     for (var line : proof.cutShort()) {
-      to.printf("Line %d %s.%n", line, LedgerLine.Kind.CUT_SHORT.words());
+      to.printf("Line %s %s.%n", line, LedgerLine.Kind.CUT_SHORT.words());
     }
   }
 
@@ -185,7 +185,7 @@ public final class LedgerCommand extends Command {
     }
     var sending = new LedgerSending(files, endpoint(), ProcessValues.ofThisProcess(), err());
     sending.send(LedgerMessage.in(lines));
-    out().printf("%d sent, %d could not be sent%n", sending.sent(), sending.failed());
+    out().printf("%s sent, %s could not be sent%n", sending.sent(), sending.failed());
     return sending.failed() == 0 && sending.isComplete() ? SUCCESS : FAILURE;
   }
 

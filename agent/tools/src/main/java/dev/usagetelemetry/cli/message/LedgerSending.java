@@ -78,7 +78,7 @@ final class LedgerSending {
     Progress.done();
     if (pause != null) {
       err.printf(
-          "%s. Run this command again %s: it goes on with the other %d messages.%n",
+          "%s. Run this command again %s: it goes on with the other %s messages.%n",
           pause.failure().isThrottling()
               ? "The endpoint takes no more messages for now"
               : "The endpoint cannot take messages now (" + pause.reason() + ")",

@@ -42,7 +42,7 @@ public final class ExplainCommand extends AskingCommand {
     line("Purpose", facts.getOrDefault("purpose", ""));
     out()
         .printf(
-            "Cost       %d classes, %s ms CPU on its thread, %d bytes sent%n",
+            "Cost       %s classes, %s ms CPU on its thread, %s bytes sent%n",
             answer.at("/classes").asInt(),
             answer.has("cpuMillis") ? answer.at("/cpuMillis").asString() : "?",
             answer.at("/sentBytes").asLong());

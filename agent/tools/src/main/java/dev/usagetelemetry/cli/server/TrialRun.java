@@ -170,7 +170,7 @@ final class TrialRun {
       return failed("the command reports as " + others + ", and not as " + awaited, why);
     } else if (process.isAlive()) {
       return failed(
-          "waited %d minutes in vain for %s to start".formatted(START_TIMEOUT.toMinutes(), awaited),
+          "waited %s minutes in vain for %s to start".formatted(START_TIMEOUT.toMinutes(), awaited),
           why);
     }
     var failure = process.describeFailure();

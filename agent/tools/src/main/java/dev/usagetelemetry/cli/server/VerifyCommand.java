@@ -193,7 +193,7 @@ public final class VerifyCommand extends Command {
             + without.exit());
     report.addCheck(
         with.shutdownTime().minus(without.shutdownTime()).compareTo(Duration.ofSeconds(2)) < 0,
-        "time to stop: %d ms; without the agent: %d ms"
+        "time to stop: %s ms; without the agent: %s ms"
             .formatted(with.shutdownTime().toMillis(), without.shutdownTime().toMillis()));
   }
 }

@@ -64,7 +64,7 @@ final class VerifyReport {
     }
     var seen = points.stream().filter(point -> point.verdict() == CheckResult.SEEN).count();
     var rest = seen < points.size() && !hasFailures() ? " None failed; the rest was skipped." : "";
-    text.append("\n%d of %d checks passed.%s%n".formatted(seen, points.size(), rest));
+    text.append("\n%s of %s checks passed.%s%n".formatted(seen, points.size(), rest));
     return text + "Report   SHA-256 " + Entry.hash(text.toString());
   }
 

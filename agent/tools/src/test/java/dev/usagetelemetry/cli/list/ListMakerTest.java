@@ -226,7 +226,7 @@ class ListMakerTest {
 
   private static String commands(int number) {
     return IntStream.range(0, number)
-        .mapToObj("class Command%d implements Command {}%n"::formatted)
+        .mapToObj("class Command%s implements Command {}%n"::formatted)
         .collect(Collectors.joining());
   }
 

@@ -140,7 +140,7 @@ class MessageReceiverTest {
 
   /** The whole response. */
   private String request(String method, String field, String body) throws IOException {
-    var head = "%s / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n%sContent-Length: %d\r\n\r\n%s";
+    var head = "%s / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n%sContent-Length: %s\r\n\r\n%s";
     try (var socket = connect(head.formatted(method, field, body.length(), body))) {
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
