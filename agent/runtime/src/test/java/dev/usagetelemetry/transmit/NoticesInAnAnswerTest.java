@@ -27,7 +27,7 @@ class NoticesInAnAnswerTest {
     var chunks = new StringBuilder();
     NoticeResponse.TEXT
         .lines()
-        .forEach(line -> chunks.append("%x\r\n%s\r\n".formatted(line.length(), line)));
+        .forEach(line -> chunks.append(Integer.toHexString(line.length()) + "\r\n" + line + "\r\n"));
     for (var answer :
         List.of(
             OK
