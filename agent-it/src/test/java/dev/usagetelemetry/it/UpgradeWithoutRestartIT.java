@@ -31,7 +31,10 @@ class UpgradeWithoutRestartIT {
         "message": { "versions": {
           "standard": { "version": "manifest('Implementation-Version')" },
           "bundle": { "version": "manifest('Bundle-Version')" },
-          "resource": { "version": "resource('build.properties', 'version')" } } } }
+          "resource": { "version": "resource('build.properties', 'version')" } },
+          "flags": {
+            "isBundle": { "flag": "manifest('Bundle-Version') exists" },
+            "hasBuild": { "flag": "resource('build.properties', 'version') exists" } } } }
       """;
 
   @TempDir Path directory;
@@ -59,6 +62,18 @@ class UpgradeWithoutRestartIT {
       shell("tar c -C 2.0.0 server.jar | tar x -C lib");
 
       assertThat(versions(server)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"chmod 640 lib/server.jar", "rm -r lib"})
+  void a_value_in_a_changed_jar_does_not_pass_for_a_missing_one(String change) throws Exception {
+    try (var server = start("Implementation-Version")) {
+      shell(change);
+
+      var preview = AgentTool.in(directory).command("preview", server.pidOfJvm()).run();
+      assertThat(Receiver.parse(preview.out()).path("flags")).isEmpty();
+      assertThat(preview.err()).contains("flags.isBundle", "flags.hasBuild");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.usagetelemetry.classpath;
 
 import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.UnusableFile;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClassPathFacts {
 
   /**
-   * The size limit for a manifest or properties file. A larger file is ignored, since it might fill
-   * the host application's heap.
+   * The size limit for a manifest or properties file. A larger file is not read, since it might
+   * fill the host application's heap.
    */
   private static final int MAX_FILE_BYTES = 1 << 20;
 
@@ -39,26 +40,31 @@ public final class ClassPathFacts {
 
   private static final String AGENT_MAIN_CLASS = "dev.usagetelemetry.entry.Main";
 
+  private static final String UNREADABLE = "is in a file that is unreadable or too large";
+
   private ClassPathFacts() {}
 
   /**
    * Returns the value of a key in a properties file that the class loader of {@code near} finds;
-   * null if the key is missing, or the file is missing, unreadable or too large.
+   * null if the key or the file is missing.
+   *
+   * @throws ReadingFailed if the file is unreadable or too large
    */
   public static @Nullable String resource(Class<?> near, String path, String key) {
     try (var in = open(loaderOf(near), path)) {
-      if (in == null) {
+      // A loader also gives no stream for a file that it finds but cannot open.
+      if (in == null && findResource(near, path) == null) {
         return null;
       }
-      var content = in.readNBytes(MAX_FILE_BYTES + 1);
-      if (content.length > MAX_FILE_BYTES) {
-        return null;
+      var content = in == null ? null : in.readNBytes(MAX_FILE_BYTES + 1);
+      if (content == null || content.length > MAX_FILE_BYTES) {
+        throw ReadingFailed.withheld(UNREADABLE);
       }
       var properties = new Properties();
       properties.load(new ByteArrayInputStream(content));
       return properties.getProperty(key);
     } catch (IOException | IllegalArgumentException unreadable) {
-      return null;
+      throw ReadingFailed.withheld(UNREADABLE);
     }
   }
 

@@ -1,17 +1,20 @@
 package dev.usagetelemetry.classpath;
 
 import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.io.File;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads manifests and properties files as they were when the server loaded them, or gives null.
- * After an upgrade without a restart, the files describe code that does not run.
+ * Reads manifests and properties files as they were when the server loaded them, since after an
+ * upgrade without a restart, the files describe code that does not run. Null means that a value is
+ * missing. A value that cannot be known any more is a {@link ReadingFailed#withheld}.
  *
  * <p>Nothing is read during the server's start. Instead, a value from a jar is remembered when it
  * is first read, and a file that has changed before that is not believed.
@@ -19,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class LoadedFacts {
 
   private static final String VERSION = "Implementation-Version";
+  private static final String CHANGED = "is in a file that has changed since the start";
 
   /** The values that were read so far, stored in their class so that they go with its loader. */
-  private final ClassValue<Map<String, String>> remembered =
+  private final ClassValue<Map<String, Optional<String>>> remembered =
       new ClassValue<>() {
         @Override
-        protected Map<String, String> computeValue(Class<?> type) {
+        protected Map<String, Optional<String>> computeValue(Class<?> type) {
           return new ConcurrentHashMap<>(2);
         }
       };
@@ -45,17 +49,25 @@ public final class LoadedFacts {
   public @Nullable String manifest(Class<?> of, String key, JvmClasses jvm) {
     var known = remembered.get(of).get(key);
     if (known != null) {
-      return known;
+      return known.orElse(null);
     }
     var file = ClassPathFacts.fileOfManifest(of);
     var onDisk = ClassPathFacts.manifest(of, key);
-    var isReplaced =
-        file != null
-            && (!file.exists() || hasChanged(file, of, onDisk) || hasOtherVersionOnDisk(of, jvm));
-    if (isReplaced) {
-      return isPackageFromOwnJar(of, jvm) ? ofPackage(of, key) : null;
+    if (file == null || isFolderWithoutManifest(file)) {
+      return onDisk == null ? null : remember(of, key, onDisk);
+    } else if (file.exists() && !hasChanged(file, of, onDisk) && !hasOtherVersionOnDisk(of, jvm)) {
+      return remember(of, key, onDisk);
     }
-    return remember(of, key, onDisk);
+    var loaded = isPackageFromOwnJar(of, jvm) ? ofPackage(of, key) : null;
+    if (loaded == null) {
+      throw ReadingFailed.withheld(CHANGED);
+    }
+    return loaded;
+  }
+
+  /** Returns whether this is a folder of classes, or the place of a folder's missing manifest. */
+  private static boolean isFolderWithoutManifest(File file) {
+    return file.isDirectory() || (file.getName().equals("MANIFEST.MF") && !file.exists());
   }
 
   /** Returns the value of a key in a properties file that the loader of {@code near} finds. */
@@ -66,20 +78,21 @@ public final class LoadedFacts {
     // A file outside a jar may be a configuration that the server reads again, so a remembered
     // value counts only as long as that file agrees.
     if (known != null && (url == null || !url.getProtocol().equals("file"))) {
-      return known;
+      return known.orElse(null);
     }
     var value = ClassPathFacts.resource(near, path, key);
-    if (known != null) {
-      return known.equals(value) ? known : null;
-    }
     var file = url == null ? null : ChangedFiles.behind(url);
-    if (file != null
-        && (hasChanged(file, near, value)
-            || (file.equals(ClassPathFacts.fileOfManifest(near))
-                && hasOtherVersionOnDisk(near, jvm)))) {
-      return null;
+    var isChanged =
+        known != null
+            ? !known.equals(Optional.ofNullable(value))
+            : file != null
+                && (hasChanged(file, near, value)
+                    || (file.equals(ClassPathFacts.fileOfManifest(near))
+                        && hasOtherVersionOnDisk(near, jvm)));
+    if (isChanged) {
+      throw ReadingFailed.withheld(CHANGED);
     }
-    return remember(near, name, value);
+    return url == null ? value : remember(near, name, value);
   }
 
   /**
@@ -92,9 +105,7 @@ public final class LoadedFacts {
   }
 
   private @Nullable String remember(Class<?> type, String name, @Nullable String value) {
-    if (value != null) {
-      remembered.get(type).put(name, value);
-    }
+    remembered.get(type).put(name, Optional.ofNullable(value));
     return value;
   }
 

@@ -17,6 +17,7 @@ import dev.usagetelemetry.reflect.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,14 +42,13 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
       CapturedObjects captured,
       Members members,
       Elements elements,
-      ElementSteps several,
       LoadedClasses loadedClasses,
       DerivedFromText derived) {
     this.readings = readings;
     this.captured = captured;
     this.members = members;
     this.elements = elements;
-    this.several = several;
+    this.several = new ElementSteps(members, elements);
     this.loadedClasses = loadedClasses;
     this.derived = derived;
   }
@@ -400,7 +400,16 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
    *     {@code or}
    */
   private @Nullable Boolean combine(Expr.Binary expr, @Nullable Object it, boolean decisive) {
-    var first = test(expr.left(), it);
+    Boolean first;
+    try {
+      first = test(expr.left(), it);
+    } catch (ReadingFailed failed) {
+      // A withheld value is not needed if the other side decides alone.
+      if (failed.isWithheld() && Objects.equals(test(expr.right(), it), decisive)) {
+        return decisive;
+      }
+      throw failed;
+    }
     if (first != null && first == decisive) {
       return decisive;
     }

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * which caches the values of named expressions so that they are consistent.
  *
  * <p>Null means absent, as for a member that this server version lacks, and is neither an error nor
- * zero. An error, such as a server's exception, is a {@link ReadingFailed}.
+ * zero. An error, such as a server's exception, is a {@link ReadingFailed}, and so is a value that
+ * the agent withholds.
  */
 public final class Readings {
 
@@ -45,7 +46,9 @@ public final class Readings {
   private final Counts counts;
   private final Members members;
   private final Elements elements;
+  private final LoadedClasses loadedClasses;
   private final Evaluation evaluation;
+  private final Readings tolerant;
   private final Set<String> perElementLets;
   private final DerivedFromText derived;
   private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
@@ -82,16 +85,33 @@ public final class Readings {
     this.members = new Members(opener);
     this.elements = new Elements(members);
     this.derived = new DerivedFromText(lets);
-    this.evaluation =
-        new Evaluation(
-            this,
-            captured,
-            members,
-            elements,
-            new ElementSteps(members, elements),
-            new LoadedClasses(jvm),
-            derived);
+    this.loadedClasses = new LoadedClasses(jvm);
+    this.evaluation = new Evaluation(this, captured, members, elements, loadedClasses, derived);
     this.perElementLets = PerElementLets.in(lets);
+    this.tolerant = new Readings(this);
+  }
+
+  /** Creates the {@link #tolerant} twin of an evaluator. It has its own cache of named values. */
+  private Readings(Readings strict) {
+    this.counts = strict.counts;
+    this.jvm = strict.jvm;
+    this.lets = strict.lets;
+    this.captured = strict.captured;
+    this.members = strict.members;
+    this.elements = strict.elements;
+    this.derived = strict.derived;
+    this.loadedClasses = strict.loadedClasses;
+    this.evaluation = new Evaluation(this, captured, members, elements, loadedClasses, derived);
+    this.perElementLets = strict.perElementLets;
+    this.tolerant = this;
+  }
+
+  /**
+   * Returns an evaluator that takes a withheld value for absent. It is for versions and loggers,
+   * whose fallbacks are other ways to the same thing, and not defaults.
+   */
+  Readings tolerant() {
+    return tolerant;
   }
 
   /**
@@ -339,7 +359,7 @@ public final class Readings {
    * a no-op logger.
    */
   public @Nullable Object logger(Expr path) {
-    var found = evaluate(path, null);
+    var found = tolerant.evaluate(path, null);
     return found == null || isPlaceholder(found) ? null : found;
   }
 
@@ -360,6 +380,9 @@ public final class Readings {
     try {
       return Unwrapping.unwrap(evaluation.visit(expr, it), members);
     } catch (ReadingFailed failed) {
+      if (failed.isWithheld() && this == tolerant) {
+        return null;
+      }
       throw failed.at(expr);
     }
   }

@@ -151,7 +151,7 @@ final class TypedReadings {
     var versions = new ArrayList<Reading.Named>();
     for (var each : all) {
       var name = readings.first(as.name(), each);
-      var version = readings.first(as.version(), each, true);
+      var version = versionOfElement(as, each);
       if (name != null) {
         versions.add(
             new Reading.Named(
@@ -162,6 +162,18 @@ final class TypedReadings {
       throw new ReadingFailed("had no element with a name");
     }
     return versions;
+  }
+
+  /** Returns null for a withheld version, so that it does not cost the other elements' versions. */
+  private @Nullable Object versionOfElement(FieldKind.Versions as, Object element) {
+    try {
+      return readings.first(as.version(), element, true);
+    } catch (ReadingFailed failed) {
+      if (!failed.isWithheld()) {
+        throw failed;
+      }
+      return readings.tolerant().first(as.version(), element, true);
+    }
   }
 
   private List<Member> membersOf(List<Object> all, FieldKind.Members as) {
@@ -177,16 +189,29 @@ final class TypedReadings {
   }
 
   /**
-   * Returns the value of the first of these expressions that has one, or null. For a version field,
-   * it prefers a later value with a version to a text such as "Development Snapshot".
+   * Returns the value of the first of these expressions that has one, or null. If a version is
+   * withheld, it may still come from another source.
    */
   private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
     if (!(kind instanceof FieldKind.Version)) {
       return readings.first(alternatives, null, kind.canRevealText());
     }
+    try {
+      return firstVersion(readings, alternatives);
+    } catch (ReadingFailed failed) {
+      var other = failed.isWithheld() ? firstVersion(readings.tolerant(), alternatives) : null;
+      if (other == null) {
+        throw failed;
+      }
+      return other;
+    }
+  }
+
+  /** Prefers a later value with a version to a text such as "Development Snapshot". */
+  private static @Nullable Object firstVersion(Readings readings, List<Expr> alternatives) {
     Object other = null;
     for (var alternative : alternatives) {
-      var value = readings.first(List.of(alternative), null, kind.canRevealText());
+      var value = readings.first(List.of(alternative), null, true);
       if (value != null && VersionText.find(ModuleVersions.text(value)).isPresent()) {
         return value;
       } else if (value == null && readings.dependsOnGoneObject(alternative)) {

@@ -32,6 +32,8 @@ public final class SpringBeans {
   /** Before a bean's name, this asks for its factory bean instead of what that factory makes. */
   private static final String FACTORY_PREFIX = "&";
 
+  private static final String MIGHT_CREATE = "is not called: it might create a bean";
+
   private static final Set<String> CREATING_METHODS =
       Set.of("getBean", "getBeansOfType", "getBeansWithAnnotation", "getBeanProvider");
 
@@ -49,7 +51,11 @@ public final class SpringBeans {
     return CREATING_METHODS.contains(method) && Types.isInstance(target, BEAN_FACTORY);
   }
 
-  /** Returns what the method would return, or null if it would have to create a bean for that. */
+  /**
+   * Returns what the method would return, or null if no such bean is defined.
+   *
+   * @throws ReadingFailed if Spring might have to create a bean for the answer
+   */
   public @Nullable Object read(String method, @Nullable Object[] arguments) {
     var first = arguments.length == 0 ? null : arguments[0];
     if (method.equals("getBean") && first instanceof String name) {
@@ -59,14 +65,27 @@ public final class SpringBeans {
       return isOfWantedType ? bean : null;
     }
     if (!(first instanceof Class<?> type)) {
-      return null;
+      throw ReadingFailed.withheld(MIGHT_CREATE);
     }
     return switch (method) {
       case "getBean" -> ofType(type);
-      case "getBeansOfType" ->
-          all(namesOf(type, arguments.length == 1 || Boolean.TRUE.equals(arguments[1])));
-      case "getBeansWithAnnotation" -> all(texts(call("getBeanNamesForAnnotation", type)));
-      default -> allExist(type) ? members.read(factory, method, arguments) : null;
+      case "getBeansOfType" -> {
+        if (arguments.length < 3 || Boolean.TRUE.equals(arguments[2])) {
+          requireNoFactoryThatMayMake(type);
+        }
+        yield all(namesOf(type, arguments.length == 1 || Boolean.TRUE.equals(arguments[1])));
+      }
+      case "getBeansWithAnnotation" -> {
+        requireDeclaredTypes();
+        yield all(texts(call("getBeanNamesForAnnotation", type)));
+      }
+      default -> {
+        for (var beans = this; beans != null; beans = beans.parent()) {
+          beans.requireDeclaredTypes();
+          beans.all(beans.namesOf(type, true));
+        }
+        yield members.read(factory, method, arguments);
+      }
     };
   }
 
@@ -74,19 +93,63 @@ public final class SpringBeans {
     var wantsFactory = given.startsWith(FACTORY_PREFIX);
     var name = call("canonicalName", wantsFactory ? given.substring(1) : given);
     if (!is("containsSingleton", name)) {
-      var parent = is("containsBeanDefinition", name) ? null : parent();
+      requireCreated(!is("containsBeanDefinition", name));
+      var parent = parent();
       return parent == null ? null : parent.named(given);
     }
     var bean = call("getSingleton", name);
     if (bean != null && !wantsFactory && Types.isInstance(bean, SCOPED_PROXY)) {
       // The proxy exists from the start, but each call of it would create a missing target.
-      var target = members.field(bean, "targetBeanName");
-      return is("containsSingleton", target) ? members.call(bean, "getObject") : null;
+      requireCreated(is("containsSingleton", members.field(bean, "targetBeanName")));
+      return members.call(bean, "getObject");
     } else if (bean != null && !wantsFactory && Types.isInstance(bean, FACTORY_BEAN)) {
       var made = call("getCachedObjectForFactoryBean", name);
-      bean = made == null && isEager(bean) ? members.call(bean, "getObject") : made;
+      requireCreated(made != null || isEager(bean));
+      bean = made == null ? members.call(bean, "getObject") : made;
     }
     return isNullBean(bean) ? null : bean;
+  }
+
+  private static void requireCreated(boolean isCreated) {
+    if (!isCreated) {
+      throw ReadingFailed.withheld("needs a bean that the application has not created");
+    }
+  }
+
+  /**
+   * Throws if Spring might create a factory bean just to learn what it makes. Spring does so in a
+   * search of all beans, unless a {@code @Bean} method declares that type.
+   */
+  private void requireDeclaredTypes() {
+    for (var name : uncreatedFactories()) {
+      var definition = call("getMergedBeanDefinition", name);
+      requireCreated(
+          definition != null
+              && members.call(definition, "getFactoryBeanName") != null
+              && declaredType(name) != Object.class);
+    }
+  }
+
+  /** Throws if a search by type might miss a bean, since its factory bean does not exist yet. */
+  private void requireNoFactoryThatMayMake(Class<?> type) {
+    for (var name : uncreatedFactories()) {
+      // The target of a scoped proxy has a definition of its own, which the search finds.
+      var isProxy = declaredType(FACTORY_PREFIX + name).getName().equals(SCOPED_PROXY);
+      var declared = declaredType(name);
+      requireCreated(isProxy || declared == type || !declared.isAssignableFrom(type));
+    }
+  }
+
+  private List<String> uncreatedFactories() {
+    return namesOf(Object.class, true).stream()
+        .map(name -> name.startsWith(FACTORY_PREFIX) ? name.substring(1) : name)
+        .filter(name -> !is("containsSingleton", name) && is("isFactoryBean", name))
+        .toList();
+  }
+
+  /** Returns a bean's type as far as Spring knows it without creating anything. */
+  private Class<?> declaredType(String name) {
+    return call("getType", name, false) instanceof Class<?> type ? type : Object.class;
   }
 
   /** Returns whether a factory bean has made its one object already, though nobody has asked. */
@@ -98,21 +161,26 @@ public final class SpringBeans {
   private @Nullable Object ofType(Class<?> type) {
     var names = namesOf(type, true);
     if (names.isEmpty()) {
+      requireNoFactoryThatMayMake(type);
       var parent = parent();
       return parent == null ? null : parent.ofType(type);
     }
     var injectable = names.stream().filter(this::isAutowireCandidate).toList();
     var candidates = injectable.isEmpty() ? names : injectable;
     var chosen = candidates.size() == 1 ? candidates.get(0) : choose(candidates, type);
-    return chosen instanceof String name ? named(name) : null;
+    if (chosen instanceof String name) {
+      return named(name);
+    }
+    throw ReadingFailed.withheld("matches several beans");
   }
 
   /** Lets Spring's own methods choose among several beans, since the rules differ by version. */
   private @Nullable Object choose(List<String> names, Class<?> type) {
     var candidates = new LinkedHashMap<String, @Nullable Object>();
     for (var name : names) {
-      var bean = named(name);
-      candidates.put(name, bean == null ? call("getType", name, false) : bean);
+      // Before Spring 5.2, a type cannot be asked for without creating a factory bean.
+      var declared = call("getType", name, false);
+      candidates.put(name, declared == null ? call("getSingleton", name) : declared);
     }
     var chosen = call("determinePrimaryCandidate", candidates, type);
     if (chosen == null) {
@@ -127,15 +195,13 @@ public final class SpringBeans {
         || Boolean.TRUE.equals(members.call(definition, "isAutowireCandidate"));
   }
 
-  /** Returns the beans by name; null unless all exist, since a part would give a wrong count. */
-  private @Nullable Map<String, Object> all(List<String> names) {
+  /** Returns the beans by name; throws unless all exist, since a part would give a wrong count. */
+  private Map<String, Object> all(List<String> names) {
     var beans = new LinkedHashMap<String, Object>();
     for (var name : names) {
       var bean = named(name);
       if (bean != null) {
         beans.put(name, bean);
-      } else if (!isNullBean(call("getSingleton", name))) {
-        return null;
       }
     }
     return beans;
@@ -144,11 +210,6 @@ public final class SpringBeans {
   /** Returns whether this is Spring's stand-in for the null that a bean's method has returned. */
   private static boolean isNullBean(@Nullable Object bean) {
     return bean != null && Types.isInstance(bean, NULL_BEAN);
-  }
-
-  private boolean allExist(Class<?> type) {
-    var parent = parent();
-    return all(namesOf(type, true)) != null && (parent == null || parent.allExist(type));
   }
 
   private List<String> namesOf(Class<?> type, boolean includeNonSingletons) {
@@ -160,7 +221,7 @@ public final class SpringBeans {
     if (names instanceof String[] array) {
       return List.of(array);
     }
-    throw new ReadingFailed("is not called: it might create a bean");
+    throw new ReadingFailed(MIGHT_CREATE);
   }
 
   private @Nullable SpringBeans parent() {

@@ -19,6 +19,7 @@ public final class ReadingFailed extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private @Nullable String step;
+  private boolean isWithheld;
 
   /**
    * Creates the exception.
@@ -30,6 +31,20 @@ public final class ReadingFailed extends RuntimeException {
     // Keep no cause, since a server's exception may contain names, paths and addresses.
     super(reason, null, false, true);
     setStackTrace(new StackTraceElement[0]);
+  }
+
+  /**
+   * Creates the exception for a value that may exist, but that the agent must not fetch or cannot
+   * believe. Null would pass for "not there" with {@code exists}, a sum or a fallback.
+   */
+  public static ReadingFailed withheld(String reason) {
+    var failed = new ReadingFailed(reason);
+    failed.isWithheld = true;
+    return failed;
+  }
+
+  public boolean isWithheld() {
+    return isWithheld;
   }
 
   public static ReadingFailed wrongType(Object value, String wanted) {

@@ -12,6 +12,7 @@ import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Library;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.PseudonymKeys;
+import dev.usagetelemetry.reflect.ReadingFailed;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -352,13 +353,25 @@ public final class Reporter {
     all.put(
         "environment",
         () -> {
-          var facts = MachineFacts.near(readings.texts(profile.dataDirectory()), profile.facts());
+          var facts = MachineFacts.near(dataDirectories(readings), profile.facts());
           return new PartResult(
               Optional.of(facts),
               Map.of(),
               explains ? MachineFacts.missingIn(facts, profile) : Map.of());
         });
     return all;
+  }
+
+  /** Returns no directories if they are withheld, which costs only the size of the disk. */
+  private @Nullable List<String> dataDirectories(Readings readings) {
+    try {
+      return readings.texts(profile.dataDirectory());
+    } catch (ReadingFailed failed) {
+      if (!failed.isWithheld()) {
+        throw failed;
+      }
+      return List.of();
+    }
   }
 
   /**
