@@ -21,7 +21,11 @@ public final class CapturedObject {
   private final long captured = System.currentTimeMillis();
   private volatile long seen;
   private volatile long foundGone;
+  private final long capturedNanos = System.nanoTime();
   private volatile boolean isOutdated;
+
+  /** Whether the object is outdated only until the next start, since it came before the last. */
+  private volatile boolean cameBeforeStart;
 
   CapturedObject(Object object) {
     this.object = new WeakReference<>(object);
@@ -33,13 +37,32 @@ public final class CapturedObject {
     return value == null ? object.get() : value;
   }
 
-  /** Returns whether the object was captured for a server that has stopped since. */
+  /** Returns whether even a hook with {@code "keep": "first"} replaces the object. */
   boolean isOutdated() {
     return isOutdated;
   }
 
-  void setOutdated(boolean isOutdated) {
-    this.isOutdated = isOutdated;
+  void setOutdated() {
+    isOutdated = true;
+  }
+
+  /** Records the stop of a server that has started at this value of {@link System#nanoTime}. */
+  void recordStop(long startNanos) {
+    if (!isOutdated) {
+      cameBeforeStart = capturedNanos - startNanos <= 0;
+      isOutdated = true;
+    }
+  }
+
+  /**
+   * Records the next start. A server that built this object before its start has had its chance to
+   * replace it, so a later object is a scratch copy. Any other server may still build its new one.
+   */
+  void recordStart() {
+    if (cameBeforeStart) {
+      cameBeforeStart = false;
+      isOutdated = false;
+    }
   }
 
   @Nullable Object object() {

@@ -54,6 +54,11 @@ public final class CapturedObjects {
 
   private volatile @Nullable ServerQueue queuedServers;
 
+  private boolean isRunning;
+
+  /** When the running server has started, as a value of {@link System#nanoTime}. */
+  private long startNanos;
+
   private final LoadersInUse loaders;
 
   public CapturedObjects() {
@@ -147,10 +152,31 @@ public final class CapturedObjects {
    * Marks the object under this name as that of a stopped server, so that even a hook with {@code
    * "keep": "first"} replaces it. Until then it stays readable, since the next server may share it.
    */
-  void setOutdated(String slot, boolean isOutdated) {
+  void setOutdated(String slot) {
     var kept = singles.get(slot);
     if (kept != null) {
-      kept.setOutdated(isOutdated);
+      kept.setOutdated();
+    }
+  }
+
+  /** Records a start at this value of {@link System#nanoTime}, unless the server is running. */
+  public synchronized void recordStart(long nanos) {
+    if (!isRunning) {
+      isRunning = true;
+      startNanos = nanos;
+      for (var kept : singles.values()) {
+        kept.recordStart();
+      }
+    }
+  }
+
+  /** Marks all single objects as those of a stopped server. */
+  synchronized void recordStop() {
+    // After a start that has failed, every object came before the start.
+    var start = isRunning ? startNanos : System.nanoTime();
+    isRunning = false;
+    for (var kept : singles.values()) {
+      kept.recordStop(start);
     }
   }
 

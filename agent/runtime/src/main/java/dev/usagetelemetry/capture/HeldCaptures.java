@@ -119,6 +119,7 @@ final class HeldCaptures {
     if (isStopped) {
       resume();
     } else {
+      objects.recordStart(System.nanoTime());
       hold(capture);
     }
     if (hook.effect() == Effect.KEEP_ALL) {
@@ -136,8 +137,8 @@ final class HeldCaptures {
 
   private void restoreCapturesBeforeStop() {
     for (var capture : beforeStop.values()) {
-      if (!capture.meansStarted() && current.putIfAbsent(capture.hook.slot(), capture) == null) {
-        objects.setOutdated(capture.hook.slot(), false);
+      if (!capture.meansStarted()) {
+        current.putIfAbsent(capture.hook.slot(), capture);
       }
     }
   }
@@ -192,6 +193,7 @@ final class HeldCaptures {
       return;
     }
     isStopped = true;
+    objects.recordStop();
     beforeStop.putAll(current);
     for (var capture : beforeStop.values()) {
       forget(capture);
@@ -205,7 +207,6 @@ final class HeldCaptures {
   private void forget(Capture capture) {
     current.remove(capture.hook.slot());
     capture.release();
-    objects.setOutdated(capture.hook.slot(), true);
   }
 
   /**
@@ -214,6 +215,7 @@ final class HeldCaptures {
   synchronized void resume() {
     var wasStopped = isStopped;
     isStopped = false;
+    objects.recordStart(System.nanoTime());
     if (wasStopped && current.isEmpty()) {
       // The product has no object that means "started", and has created nothing for this start.
       restoreCapturesBeforeStop();
@@ -240,6 +242,7 @@ final class HeldCaptures {
     for (var capture : current.values()) {
       if (capture.hook.effect() == Effect.KEEP_FIRST) {
         forget(capture);
+        objects.setOutdated(capture.hook.slot());
       }
     }
     var woven = objects.hostClass();

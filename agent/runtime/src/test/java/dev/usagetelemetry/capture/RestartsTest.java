@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the agent holds and reads while servers come and go in one JVM. */
 class RestartsTest {
@@ -43,6 +45,48 @@ class RestartsTest {
     capture("server", new Object());
 
     assertThat(captured.single("pool")).isEqualTo(55);
+  }
+
+  @Test
+  void a_scratch_object_after_a_restart_does_not_replace_one_from_before_the_start() {
+    capture("pool", 64);
+    capture("server", new Object());
+    for (var restart = 0; restart < 2; restart++) {
+      stop();
+      capture("server", new Object());
+      capture("pool", 4);
+      assertThat(captured.single("pool")).isEqualTo(64);
+    }
+
+    stop();
+    capture("pool", 32);
+    assertThat(captured.single("pool")).isEqualTo(32);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_server_that_builds_its_object_after_the_start_replaces_it_at_each_restart(boolean isSame) {
+    var first = new Object();
+    for (var size = 1; size <= 3; size++) {
+      capture("server", isSame ? first : new Object());
+      capture("pool", size);
+      capture("pool", 99);
+      assertThat(captured.single("pool")).isEqualTo(size);
+      stop();
+    }
+  }
+
+  @Test
+  void an_object_after_a_restart_replaces_one_that_was_garbage_collected() {
+    var old = capture("pool", new Object());
+    capture("server", new Object());
+    stop();
+    capture("server", new Object());
+    assertThat(survives(old)).isFalse();
+
+    capture("pool", 4);
+
+    assertThat(captured.single("pool")).isEqualTo(4);
   }
 
   @Test
