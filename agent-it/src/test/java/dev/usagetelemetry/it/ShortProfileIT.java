@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Profiles without a start, above all the Spring Boot profile of the guide for vendors. All
- * programs share one class path, as they might on one image.
+ * programs with a framework share one class path, as they might on one image.
  */
 @Tag("full")
 @Tag("any-jdk")
@@ -226,7 +226,7 @@ class ShortProfileIT {
   private JavaCommand program(String mainClass) {
     return new JavaCommand(directory)
         .main(
-            classPath,
+            mainClass.equals("Kiosk") ? classes.toString() : classPath,
             mainClass,
             "--server.address=127.0.0.1",
             "--server.port=0",

@@ -112,6 +112,19 @@ public final class HookIndex {
     return starts;
   }
 
+  /** Returns the hooks of all profiles that capture an application's configuration. */
+  public List<Hook> configurationHooks() {
+    var hooks = new ArrayList<Hook>();
+    for (var lines : linesByInternalName.values()) {
+      for (var hook : parse(lines)) {
+        if (hook.capturesConfiguration()) {
+          hooks.add(hook);
+        }
+      }
+    }
+    return hooks;
+  }
+
   static List<Hook> parse(String lines) {
     var hooks = new ArrayList<Hook>();
     for (var line : lines.split("\n", -1)) {

@@ -80,7 +80,10 @@ public final class InheritedStart {
       return true;
     }
     hasBegun = true;
-    follow();
+    for (var product : follow()) {
+      // A restart has no such wait, so what came during the wait will then come after the start.
+      product.captured().recordStart(System.nanoTime() - serving.uptimeNanos());
+    }
     return false;
   }
 
@@ -145,6 +148,11 @@ public final class InheritedStart {
     }
     followed = highest;
     return highest;
+  }
+
+  /** Returns whether this product has started with a bare port, and not with a platform. */
+  synchronized boolean followsPort(Server product) {
+    return followed == null && running.contains(product);
   }
 
   private boolean isAnyPresent() {

@@ -175,6 +175,20 @@ public final class Server {
     return listeners;
   }
 
+  /** Returns whether a server socket of the JDK has signaled the start, and nothing else has. */
+  boolean hasStartedByListening() {
+    var hasListened = false;
+    for (var hook : fired) {
+      if (hook.meaning() == Hook.Meaning.STARTED) {
+        if (!hook.className().startsWith("java.") && !hook.className().startsWith("sun.")) {
+          return false;
+        }
+        hasListened = true;
+      }
+    }
+    return hasListened;
+  }
+
   /** Returns whether a hook is in place that would show that a short profile's product runs. */
   boolean mayBePresent() {
     for (var hook : placed) {

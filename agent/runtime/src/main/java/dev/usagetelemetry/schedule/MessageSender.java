@@ -43,6 +43,13 @@ public interface MessageSender {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether a message has to wait for an application's configuration, which may opt out.
+   */
+  default boolean awaitsConfiguration() throws IOException {
+    return false;
+  }
+
   Report report() throws Exception;
 
   /**

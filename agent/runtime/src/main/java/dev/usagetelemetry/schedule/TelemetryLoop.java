@@ -64,6 +64,10 @@ public final class TelemetryLoop implements Runnable {
   private long lastDeprecationCheck;
 
   private volatile boolean isConsentCheckDue;
+
+  /** Whether a message waits for a configuration. It stays due across a restart of the server. */
+  private volatile boolean isMessageDelayed;
+
   private volatile Phase phase;
   private volatile @Nullable Thread runner;
 
@@ -178,7 +182,10 @@ public final class TelemetryLoop implements Runnable {
    * start; {@link Ticker#NEVER} while the server is stopped.
    */
   private long nextDue(Phase now, long after) {
-    return now.serving ? schedule.nextAfter(after) : Ticker.NEVER;
+    if (!now.serving) {
+      return Ticker.NEVER;
+    }
+    return isMessageDelayed ? after : schedule.nextAfter(after);
   }
 
   /**
@@ -252,9 +259,27 @@ public final class TelemetryLoop implements Runnable {
     return ready;
   }
 
+  /**
+   * Waits while an application's configuration is expected. Returns false if the server stops or
+   * restarts meanwhile, or the loop is ended.
+   */
+  private boolean awaitConfiguration(Phase now) throws IOException {
+    isMessageDelayed = false;
+    while (sender.awaitsConfiguration()) {
+      isMessageDelayed = true;
+      if (!waitUntil(ticker.nanos() + Duration.ofSeconds(1).toNanos(), now)) {
+        return false;
+      }
+    }
+    isMessageDelayed = false;
+    return true;
+  }
+
   private void runCycle(Phase now) {
     try {
-      cycle().run(disclosed, nanos -> waitUntil(nanos, now));
+      if (awaitConfiguration(now)) {
+        cycle().run(disclosed, nanos -> waitUntil(nanos, now));
+      }
     } catch (Throwable failure) {
       failed(failure, false);
     }

@@ -6,6 +6,7 @@ import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
+import dev.usagetelemetry.recognize.ExpectedConfiguration;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Report;
@@ -32,6 +33,7 @@ public final class Reporting implements MessageSender {
   private volatile @Nullable Consent lastDecision;
   private volatile @Nullable Reports reports;
   private @Nullable Delivery delivery;
+  private @Nullable ExpectedConfiguration expected;
 
   public Reporting(AgentContext context, Server server, ProfileHeader header) {
     this.context = context;
@@ -95,6 +97,16 @@ public final class Reporting implements MessageSender {
   @Override
   public Optional<String> keyRefusal() throws IOException {
     return ids() == Ids.PERIOD ? reports().keyRefusal() : Optional.empty();
+  }
+
+  @Override
+  public boolean awaitsConfiguration() throws IOException {
+    if (expected == null) {
+      expected =
+          new ExpectedConfiguration(
+              context.profiles(), context.servers(), context.inheritedStart());
+    }
+    return expected.delays(server) && !(lastingConsent() instanceof Consent.OptedOut);
   }
 
   @Override

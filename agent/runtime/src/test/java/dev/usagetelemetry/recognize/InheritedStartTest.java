@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.capture.Retention;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.schedule.SimulatedTicker;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the product of a short profile, the shop, starts and stops. */
@@ -49,7 +51,11 @@ class InheritedStartTest {
     var end = ", 'end': { 'on': 'entry of a.Shop.close()', 'means': 'stopping' }";
     var own =
         "'main': { 'on': 'entry of a.Shop.main(..)' }, 'shared': { 'on': 'entry of io.netty.A.b()' }";
+    own += ", 'settings': { 'on': 'exit of a.Shop.configure()', 'keep': 'first' }";
     var start = "'up': { 'on': 'exit of " + getClass().getName() + ".up()', 'means': 'started' }";
+    start +=
+        ", 'settings': { 'on': 'exit of %s.configure()', 'keep': 'all', 'means': 'configuration' }"
+            .formatted(getClass().getName());
     Files.writeString(folder.resolve("shop.json"), profile("shop", "product", own + end));
     Files.writeString(folder.resolve("frame.json"), profile("frame", "framework", start + end));
     profiles = Profiles.read(List.of(folder.toFile()));
@@ -64,6 +70,60 @@ class InheritedStartTest {
     assertThat(ticker.now()).isEqualTo(ofSeconds(25));
     fire("jvm", "close");
     assertThat(server("shop").isRunning()).isFalse();
+  }
+
+  /** The framework's class is on the class path, since it is this test. */
+  @Test
+  void a_message_waits_for_a_configuration_if_only_a_port_shows_the_start() throws Exception {
+    fire("shop", "main");
+    fire("jvm", "bind");
+    assertThat(chosen()).isEqualTo("shop");
+    var expected = new ExpectedConfiguration(profiles, servers, inherited);
+    assertThat(expected.delays(server("shop"))).isTrue();
+    fire("frame", "configure");
+    assertThat(expected.delays(server("shop"))).as("while the framework is starting").isTrue();
+    fire("frame", "up");
+    assertThat(expected.delays(server("shop"))).isFalse();
+  }
+
+  @Test
+  void a_message_does_not_wait_for_a_configuration_after_a_container_has_started()
+      throws Exception {
+    fire("shop", "main");
+    fire("jetty", "doStart");
+    assertThat(chosen()).isEqualTo("shop");
+    var expected = new ExpectedConfiguration(profiles, servers, inherited);
+    assertThat(expected.delays(server("shop"))).isFalse();
+  }
+
+  @Test
+  void a_message_waits_for_a_configuration_for_at_most_a_minute() throws Exception {
+    var expected = new ExpectedConfiguration(profiles, servers, inherited);
+    server("netty").started();
+    assertThat(expected.delays(server("netty"))).isTrue();
+    server("jvm").startedAsWorker(System.nanoTime() - ofMinutes(1).toNanos());
+    assertThat(expected.delays(server("jvm"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, old", "false, new"})
+  void after_a_restart_only_settings_that_came_after_the_port_are_replaced(
+      boolean comeFirst, String expected) throws Exception {
+    var captured = server("shop").captured();
+    var retention = new Retention(() -> new Class<?>[0]);
+    if (!comeFirst) {
+      fire("jvm", "bind");
+    }
+    fire("shop", "configure", "old");
+    retention.keep(captured, hook("shop", "configure"), getClass(), "old");
+    fire("jvm", "bind");
+    assertThat(chosen()).isEqualTo("shop");
+
+    retention.setRunning("shop", false);
+    retention.setRunning("shop", true);
+    fire("shop", "configure", "new");
+
+    assertThat(captured.get("settings")).isEqualTo(expected);
   }
 
   @Test

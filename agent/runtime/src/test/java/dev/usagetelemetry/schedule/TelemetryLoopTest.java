@@ -115,6 +115,8 @@ class TelemetryLoopTest {
         }
       };
 
+  private Duration configuredAt = Duration.ZERO;
+
   private final MessageSender sender =
       new MessageSender() {
         @Override
@@ -125,6 +127,11 @@ class TelemetryLoopTest {
           var message = new Message(Map.of("a", new Value.Count(1)));
           return new Report(
               message, new Message(Map.of()), leftOut, Map.of(), deprecated, List.of());
+        }
+
+        @Override
+        public boolean awaitsConfiguration() {
+          return ticker.now().compareTo(configuredAt) < 0;
         }
 
         @Override
@@ -191,6 +198,16 @@ class TelemetryLoopTest {
     assertThat(reported).isEqualTo(expected);
     assertThat(sent).isEqualTo(expected);
     assertThat(ticker.parkCount()).as("does not wake up in between").isEqualTo(31);
+  }
+
+  @Test
+  void a_message_that_waits_for_a_configuration_stays_due_across_a_restart() {
+    configuredAt = HOUR.plusSeconds(30);
+    ticker.at(HOUR.plusSeconds(10), loop::serverStopped);
+    ticker.at(HOUR.plusSeconds(20), loop::serverStarted);
+    run(Duration.ofDays(2));
+
+    assertThat(sent).containsExactly(configuredAt, HOUR.plusDays(1));
   }
 
   @Test
