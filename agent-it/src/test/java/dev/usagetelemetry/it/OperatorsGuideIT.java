@@ -31,13 +31,15 @@ class OperatorsGuideIT {
         walkthrough.follow(block);
       }
 
-      assertThat(walkthrough.outputsCompared()).isEqualTo(6);
+      assertThat(walkthrough.outputsCompared()).isEqualTo(7);
       assertThat(terminal.printedBy(Terminal.RECEIVER)).containsOnlyOnce("\"version\"");
     }
   }
 
   private static String run(Terminal terminal, String commands) throws IOException {
-    if (commands.contains(" PID")) {
+    if (commands.contains("optout PID")) {
+      return terminal.run(commands.replace("PID", terminal.processIdOf(Terminal.H2)));
+    } else if (commands.contains(" PID")) {
       var status = commands.replace("PID", terminal.processIdOf(Terminal.H2));
       // A reader takes longer to open another terminal than the message takes to arrive.
       Wait.until("the message is sent", () -> terminal.run(status).contains(", sent"));

@@ -26,7 +26,8 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Answers a command line that attaches to this JVM: {@code preview} shows the message that would be
- * sent now, {@code explain} how it is made, {@code status} the consent and the last outcome. An
+ * sent now, {@code explain} how it is made, {@code status} the consent and the last outcome. {@code
+ * optout}, which {@code entry.Premain} has already recorded, gets the answer of {@code status}. An
  * answer reveals no value of the server that a message could not contain.
  */
 public final class Answers {
@@ -36,6 +37,9 @@ public final class Answers {
    * started.
    */
   public static final String IGNORED_SETTINGS = "ignoredSettings";
+
+  /** The JSON key that confirms an opt-out. {@code entry.Question} repeats it. */
+  public static final String OPTED_OUT = "optedOut";
 
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
@@ -56,12 +60,13 @@ public final class Answers {
   /**
    * Writes the answer to a question of the command line into a file.
    *
-   * @param question {@code COMMAND:FILE}, where the command is status, preview or explain
+   * @param question {@code COMMAND:FILE}, where the command is status, optout, preview or explain
    */
   public void writeAnswerTo(String question) {
     try {
       var colon = question.indexOf(':');
-      var answer = answerTo(question.substring(0, colon));
+      var command = question.substring(0, colon);
+      var answer = answerTo(command.equals("optout") ? "status" : command);
       if (answer != null) {
         AnswerFile.write(question.substring(colon + 1), answer);
       }
@@ -100,6 +105,9 @@ public final class Answers {
     if (question.equals("explain")) {
       givenHooks(answer);
     }
+    if (status == null && context.isOptedOutByCommand()) {
+      answer.writeBooleanProperty(OPTED_OUT, true);
+    }
     if (server == null) {
       if (DormantAnswer.countsAnyServer(context.settings())) {
         answer.writeBooleanProperty(DormantAnswer.UNKNOWN_SERVERS, true);
@@ -121,10 +129,6 @@ public final class Answers {
     }
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
-      context
-          .settings()
-          .service()
-          .ifPresent(label -> answer.writeStringProperty("service", label.text()));
       deprecated(status.reporting(), answer);
       notices(status, answer);
     }
@@ -229,20 +233,26 @@ public final class Answers {
     writeTexts(key, hooks, answer);
   }
 
-  private static void consent(TelemetryStatus status, JsonGenerator answer) {
-    // Check consent anew, since a person who has just changed a telemetry switch wants to see its
-    // effect.
-    var consent = status.reporting().consent();
+  private void consent(TelemetryStatus status, JsonGenerator answer) {
+    var consent = status.currentConsent();
+    var nextReport = status.reporting().isSwitchedOff() ? "" : status.getNextReport();
     answer
         .writeStringProperty("consent", status.getConsent())
-        .writeBooleanProperty("optedOut", status.hasOptedOut())
+        .writeBooleanProperty(OPTED_OUT, status.hasOptedOut() || context.isOptedOutByCommand())
         .writeStringProperty("optOutVariable", status.optOutVariable())
         .writeStringProperty("fields", status.getFields())
         .writeStringProperty("endpoint", status.getEndpoint())
-        .writeStringProperty("nextReport", status.getNextReport())
+        .writeStringProperty("nextReport", nextReport)
         .writeStringProperty("lastReport", status.getLastReport())
         .writeStringProperty("lastOutcome", status.getLastOutcome());
     consent.renewal().ifPresent(line -> answer.writeStringProperty("renewal", line.body()));
+    var granted = consent.asGranted();
+    if (granted == null || granted.allowsLabel()) {
+      context
+          .settings()
+          .service()
+          .ifPresent(label -> answer.writeStringProperty("service", label.text()));
+    }
   }
 
   private static void deprecated(Reporting reporting, JsonGenerator answer) {

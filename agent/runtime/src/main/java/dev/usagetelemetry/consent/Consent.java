@@ -96,7 +96,15 @@ public sealed interface Consent {
     private final @Nullable Policy policy;
     private final OptIn.@Nullable Yes yes;
 
-    private Granted(Endpoint endpoint, @Nullable Policy policy, OptIn.@Nullable Yes yes) {
+    /** What the current policy grants; null if only the policy of the start has been asked. */
+    private final @Nullable Granted now;
+
+    private Granted(
+        Endpoint endpoint,
+        @Nullable Policy policy,
+        OptIn.@Nullable Yes yes,
+        @Nullable Granted now) {
+      this.now = now;
       this.endpoint = endpoint;
       this.policy = policy;
       this.yes = yes;
@@ -118,6 +126,16 @@ public sealed interface Consent {
       return policy != null && hasPolicyEndpoint()
           ? Optional.of(policy.format())
           : Optional.empty();
+    }
+
+    /** Returns whether the policy asked for a service label at the start, and still does. */
+    public boolean allowsLabel() {
+      return !labelVariable().isEmpty()
+          && (now == null || now.labelVariable().equals(labelVariable()));
+    }
+
+    private String labelVariable() {
+      return policy == null ? "" : policy.serviceFrom();
     }
 
     /** Returns who has opted in, and how; empty if sending needs no opt-in. */
@@ -148,17 +166,20 @@ public sealed interface Consent {
     @Override
     public boolean covers(String field) {
       return (policy == null || policy.allowsSectionOf(field))
-          && (yes == null || yes.covers(field));
+          && (yes == null || yes.covers(field))
+          && (now == null || now.covers(field));
     }
 
     @Override
     public boolean coversToken(String field, String token) {
-      return yes == null || yes.covers(field, token);
+      return (yes == null || yes.covers(field, token))
+          && (now == null || now.coversToken(field, token));
     }
 
     @Override
     public Optional<LogText> renewal() {
-      return yes == null ? Optional.empty() : yes.renewal();
+      var ofStart = yes == null ? Optional.<LogText>empty() : yes.renewal();
+      return ofStart.isPresent() || now == null ? ofStart : now.renewal();
     }
   }
 
@@ -186,6 +207,10 @@ public sealed interface Consent {
           && by.isLasting();
     }
 
+    boolean isByCommand() {
+      return by.origin().kind() == Origin.Kind.COMMAND;
+    }
+
     @Override
     public Optional<LogText> heldBack() {
       return by.origin().kind() == Origin.Kind.UNREADABLE_PRODUCT_SETTING
@@ -195,7 +220,9 @@ public sealed interface Consent {
 
     @Override
     public LogText notSent() {
-      return (isCertain() ? LogLine.OPTED_OUT : LogLine.MAY_HAVE_OPTED_OUT).with(by.source());
+      return isByCommand()
+          ? LogLine.OPTED_OUT_BY_COMMAND.with()
+          : (isCertain() ? LogLine.OPTED_OUT : LogLine.MAY_HAVE_OPTED_OUT).with(by.source());
     }
 
     @Override
@@ -242,6 +269,19 @@ public sealed interface Consent {
     }
   }
 
+  /** The current policy allows messages, but none that the policy of the start allows too. */
+  record PolicyChanged() implements Consent {
+    @Override
+    public LogText notSent() {
+      return LogLine.POLICY_CHANGED.with();
+    }
+
+    @Override
+    public String describe() {
+      return "nothing is sent, " + because();
+    }
+  }
+
   record NoEndpoint() implements Consent {
     @Override
     public LogText notSent() {
@@ -258,9 +298,8 @@ public sealed interface Consent {
    * Returns whether an opt-in is required. Any source of settings can require it, and no other
    * source can undo that.
    */
-  static boolean isOptInRequired(Collection<Statement> statements, Settings settings) {
-    return (settings.policy().isPresent() && settings.policy().get().requiresOptIn())
-        || requiresOptIn(statements, null);
+  static boolean isOptInRequired(Collection<Statement> statements, @Nullable Policy policy) {
+    return (policy != null && policy.requiresOptIn()) || requiresOptIn(statements, null);
   }
 
   private static boolean requiresOptIn(Collection<Statement> statements, @Nullable Authority by) {
@@ -280,6 +319,7 @@ public sealed interface Consent {
    * endpoint may be sent later.
    *
    * @param statements the settings and opt-out variables from all sources so far
+   * @param policy the organization's policy; null if there is none
    * @param profile the id of the profile that reports
    * @param question the request for an opt-in if {@link #isOptInRequired}; else null
    * @param now in milliseconds since 1970; the setting {@code until} takes effect at midnight UTC
@@ -287,11 +327,11 @@ public sealed interface Consent {
   static Consent decide(
       Collection<Statement> statements,
       Settings settings,
+      @Nullable Policy policy,
       String profile,
       @Nullable OptIn question,
       long now) {
-    var policy = settings.policy().orElse(null);
-    var isOptInRequired = isOptInRequired(statements, settings);
+    var isOptInRequired = isOptInRequired(statements, policy);
     // Declining the opt-in (optin=false) counts as an opt-out if no opt-in is required, or if
     // another copy of the agent or a property set after premain requires one.
     var decliningOptsOut = !isOptInRequired || requiresOptIn(statements, Authority.OPT_OUT_ONLY);
@@ -323,10 +363,27 @@ public sealed interface Consent {
       return new NotOptedIn(no);
     }
     if (own.isPresent()) {
-      return new Granted(own.get(), policy, null);
+      return new Granted(own.get(), policy, null, null);
     }
     return settings.endpoint().isPresent()
-        ? new Granted(settings.endpoint().get(), policy, (OptIn.Yes) answer)
+        ? new Granted(settings.endpoint().get(), policy, (OptIn.Yes) answer, null)
         : new NoEndpoint();
+  }
+
+  /**
+   * Combines the decisions under the policy of the start and under the current policy. The result
+   * allows only what both allow, so a changed policy can neither allow more nor redirect.
+   */
+  static Consent ofBoth(Consent atStart, Consent now) {
+    var first = atStart.asGranted();
+    var second = now.asGranted();
+    if (first != null && second != null && first.endpoint.leadsTo(second.endpoint)) {
+      return new Granted(first.endpoint, first.policy, first.yes, second);
+    } else if (first == null && !(atStart instanceof NoEndpoint)) {
+      return atStart;
+    } else if (second == null && !(now instanceof NoEndpoint)) {
+      return now;
+    }
+    return first == null && second == null ? atStart : new PolicyChanged();
   }
 }

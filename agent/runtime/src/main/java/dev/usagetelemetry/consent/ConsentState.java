@@ -1,11 +1,16 @@
 package dev.usagetelemetry.consent;
 
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.LateSettings;
 import dev.usagetelemetry.settings.LateStatements;
+import dev.usagetelemetry.settings.MisplacedSettings;
+import dev.usagetelemetry.settings.Origin;
+import dev.usagetelemetry.settings.PolicyFile;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
@@ -48,6 +53,12 @@ public final class ConsentState {
 
   private int copiesRead;
 
+  /** The organization's policy as it was last read; null if there is none. */
+  private @Nullable Policy currentPolicy;
+
+  /** The opt-out that is assumed as long as the policy is unreadable or invalid. */
+  private @Nullable Statement unreadablePolicy;
+
   private @Nullable LateSettings late;
 
   /**
@@ -70,18 +81,45 @@ public final class ConsentState {
 
   public synchronized boolean requiresOptIn() {
     refresh();
-    return Consent.isOptInRequired(statements, settings);
+    readPolicy();
+    return Consent.isOptInRequired(statements, settings.policy().orElse(null))
+        || Consent.isOptInRequired(statements, currentPolicy);
+  }
+
+  /** Returns whether the policy has {@code mode=off}, or has had it since the start. */
+  public synchronized boolean isSwitchedOff() {
+    readPolicy();
+    return currentPolicy != null && currentPolicy.isOff();
+  }
+
+  /**
+   * Reads the policy again, unless it has switched the agent off, which lasts until the restart.
+   */
+  private void readPolicy() {
+    try {
+      if (currentPolicy == null || !currentPolicy.isOff()) {
+        currentPolicy = PolicyFile.current(process).orElse(null);
+        unreadablePolicy = null;
+      }
+    } catch (BadSetting unusable) {
+      var what = "the policy (" + unusable.messageWithoutPath() + ")";
+      var origin = Origin.named(Origin.Kind.UNREADABLE_PRODUCT_SETTING, what);
+      unreadablePolicy = new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY);
+    }
   }
 
   /**
    * Returns a log line for each setting that was ignored because it is misspelled, or came after
-   * premain or from another copy of the agent. The list only grows.
+   * premain, from another copy of the agent or from an application's configuration.
    */
   public synchronized List<LogText> ignoredSettings() {
     refresh();
     var lines = new ArrayList<>(settings.statements().misspelled(process));
     if (late != null) {
       lines.addAll(late.ignored());
+    }
+    if (!scope.ignoredNames().isEmpty()) {
+      lines.addAll(MisplacedSettings.linesFor(scope.ignoredNames(), process));
     }
     return lines;
   }
@@ -116,17 +154,18 @@ public final class ConsentState {
    *     fields does not count
    */
   public synchronized Consent decide(ProfileHeader reporting, OptIn.@Nullable Fields fields) {
-    return decide(with(readStatements(reporting)), reporting, fields);
+    return decideNow(with(readStatements(reporting)), reporting.id(), optIn(reporting), fields);
   }
 
   /**
-   * Decides from the stored opt-outs and opt-ins alone, without reading any source again. This is
-   * for the announcement at the start, which is shown once and so must not depend on a source that
-   * is unreadable for the moment.
+   * Decides from the stored opt-outs and opt-ins and the policy of the start alone, without reading
+   * any source again. This is for the announcement at the start, which is shown once and so must
+   * not depend on a source that is unreadable for the moment.
    */
   public synchronized Consent decideLasting(
       ProfileHeader reporting, OptIn.@Nullable Fields fields) {
-    return decide(statements, reporting, fields);
+    return decide(
+        statements, settings.policy().orElse(null), reporting.id(), optIn(reporting), fields);
   }
 
   /**
@@ -192,7 +231,7 @@ public final class ConsentState {
     ProductVariables.addNamed(profile, own);
     var optIn = ProductVariables.optInOf(disclosed, profile);
     var answers = ProductVariables.ofMessage(own, optOuts, optIn).in(process);
-    return decide(with(answers), profile, optIn, fields);
+    return decideNow(with(answers), profile, optIn, fields);
   }
 
   /**
@@ -240,15 +279,31 @@ public final class ConsentState {
     return Identity.of(reporting, settings).optInVariable(reporting.id());
   }
 
-  private Consent decide(
-      List<Statement> all, ProfileHeader reporting, OptIn.@Nullable Fields fields) {
-    return decide(all, reporting.id(), optIn(reporting), fields);
+  /** Decides under both the policy of the start and the current policy. */
+  private Consent decideNow(
+      List<Statement> all, String profile, String optIn, OptIn.@Nullable Fields fields) {
+    readPolicy();
+    if (unreadablePolicy != null) {
+      all.add(unreadablePolicy);
+    }
+    var consent =
+        Consent.ofBoth(
+            decide(all, settings.policy().orElse(null), profile, optIn, fields),
+            decide(all, currentPolicy, profile, optIn, fields));
+    var granted = consent.asGranted();
+    return granted != null && products.isWorker() && !granted.allowsLabel()
+        ? new Consent.PolicyChanged()
+        : consent;
   }
 
   private Consent decide(
-      List<Statement> all, String profile, String optIn, OptIn.@Nullable Fields fields) {
-    var question = Consent.isOptInRequired(all, settings) ? OptIn.about(optIn, fields) : null;
-    return Consent.decide(all, settings, profile, question, System.currentTimeMillis());
+      List<Statement> all,
+      @Nullable Policy policy,
+      String profile,
+      String optIn,
+      OptIn.@Nullable Fields fields) {
+    var question = Consent.isOptInRequired(all, policy) ? OptIn.about(optIn, fields) : null;
+    return Consent.decide(all, settings, policy, profile, question, System.currentTimeMillis());
   }
 
   private List<Statement> with(List<Statement> more) {

@@ -66,9 +66,9 @@ public final class Disclosure {
       return block(
           identity,
           will(identity, ids),
-          out.isCertain()
+          out.isCertain() && !out.isByCommand()
               ? OPTED_OUT + out.by().source() + ": nothing is sent."
-              : NOT_SENT + ", since " + out.by().source() + ", which counts as opted out.");
+              : NOT_SENT + ", " + out.because() + ".");
     }
     if (consent instanceof Consent.NotOptedIn not) {
       return AskingFirst.asking(identity, ids, not);
@@ -100,10 +100,14 @@ public final class Disclosure {
   }
 
   private static String will(Identity identity, Ids ids) {
-    return capitalized(identity.company())
-        + " collects "
-        + data(identity)
-        + PURPOSE
+    return summary(identity, " collects ", ids);
+  }
+
+  /** Returns the first line. Without a company and an endpoint, nobody gets the data. */
+  private static String summary(Identity identity, String verb, Ids ids) {
+    return (identity.company().isEmpty()
+            ? "The telemetry agent writes " + data(identity) + " to this log."
+            : capitalized(identity.company()) + verb + data(identity) + PURPOSE)
         + promise(identity, ids);
   }
 
@@ -183,15 +187,7 @@ public final class Disclosure {
       var declinedBy = not.answer().declinedBy();
       return declinedBy != null && declinedBy.isByVariable()
           ? line(identity, "nothing is sent, " + not.because())
-          : block(identity, would(identity, ids), question(not));
-    }
-
-    private static String would(Identity identity, Ids ids) {
-      return capitalized(identity.company())
-          + " would like to collect "
-          + data(identity)
-          + PURPOSE
-          + promise(identity, ids);
+          : block(identity, summary(identity, " would like to collect ", ids), question(not));
     }
 
     private static String question(Consent.NotOptedIn not) {

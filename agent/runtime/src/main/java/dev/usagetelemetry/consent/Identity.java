@@ -14,7 +14,7 @@ import java.util.ArrayList;
  * each would cost a starting server at least one class.
  *
  * @param product the product as its users call it, such as {@code Apache Kafka}
- * @param company who collects the data
+ * @param company who collects the data; empty if neither a company nor an endpoint is set
  * @param isEmbedded whether the product is a framework or a container inside an application that
  *     the agent cannot name
  * @param moreInformation a URL; empty if there is none
@@ -71,7 +71,9 @@ public record Identity(
     var company = company(header, settings);
     return new Identity(
         product,
-        settings.isThirdParty() ? company + " (not the maker of " + product + ")" : company,
+        settings.isThirdParty() && !company.isEmpty()
+            ? company + " (not the maker of " + product + ")"
+            : company,
         header.isPlatform()
             && settings.product().isEmpty()
             && (!isStandalone || header.hasConfiguration()),
@@ -178,7 +180,7 @@ public record Identity(
 
   /**
    * Returns who collects the data: "your organization" if a policy redirects the messages, else the
-   * company from the settings or the profile, else the endpoint's host, else "the distributor".
+   * company from the settings or the profile, else the endpoint's host, else an empty string.
    */
   private static String company(ProfileHeader header, Settings settings) {
     if (settings.policy().isPresent() && settings.policy().get().endpoint().isPresent()) {
@@ -188,6 +190,6 @@ public record Identity(
     } else if (header.company().isPresent()) {
       return header.company().get();
     }
-    return settings.endpoint().isPresent() ? settings.endpoint().get().host() : "the distributor";
+    return settings.endpoint().isPresent() ? settings.endpoint().get().host() : "";
   }
 }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Decides which products' opt-out variables, telemetry switches and application configurations
@@ -21,6 +22,9 @@ final class OptOutScope {
 
   private final Products products;
   private final List<String> brandedFor;
+
+  /** Filled by the threads that read the applications' configurations. */
+  private final Set<String> ignoredNames = ConcurrentHashMap.newKeySet();
 
   OptOutScope(Products products, List<String> brandedFor) {
     this.products = products;
@@ -140,6 +144,14 @@ final class OptOutScope {
     return statements;
   }
 
+  /**
+   * Returns the property names that may be settings of the agent and that the applications'
+   * configurations have had so far, except those that have opted out.
+   */
+  Set<String> ignoredNames() {
+    return ignoredNames;
+  }
+
   private List<ProfileHeader> productsAround(ProfileHeader reporting) {
     var ids = products.around(reporting);
     var around = new ArrayList<ProfileHeader>();
@@ -186,7 +198,9 @@ final class OptOutScope {
       ProductVariables variables,
       List<Statement> to) {
     if (products.hasConfiguration(product)) {
-      to.addAll(new ProductOptOuts(products, product, reporting).fromConfiguration(variables));
+      to.addAll(
+          new ProductOptOuts(products, product, reporting)
+              .fromConfiguration(variables, ignoredNames));
     }
   }
 }

@@ -55,6 +55,11 @@ public interface Products {
     return false;
   }
 
+  /** Returns whether this process has no port, and reports only because it has a service label. */
+  default boolean isWorker() {
+    return false;
+  }
+
   /** Returns whether a product is unused, loaded, running or stopped in this process. */
   default Activity activityOf(ProfileHeader product, ProfileHeader reporting) {
     return Activity.NONE;

@@ -10,6 +10,12 @@ import java.lang.instrument.ClassFileTransformer;
 public interface AwakeAgent extends ClassFileTransformer {
 
   /**
+   * The question of the command {@code optout}. {@link Premain} adds it to the arguments of this
+   * JVM's copies of the agent, where even a copy that wakes up later finds it.
+   */
+  String OPT_OUT = "?optout";
+
+  /**
    * Weaves the hooked classes that the JVM loaded before the agent's transformer was registered.
    */
   void retransformLoadedClasses();

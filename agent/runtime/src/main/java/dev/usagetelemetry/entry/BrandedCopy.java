@@ -71,6 +71,14 @@ final class BrandedCopy {
     call("agentmain", isQuestion ? arguments : withOptOutFor(arguments, arguments));
   }
 
+  void optOut() throws ReflectiveOperationException {
+    try {
+      premain.getMethod("optOut").invoke(null);
+    } catch (NoSuchMethodException olderRelease) {
+      call("agentmain", "optout=true");
+    }
+  }
+
   private void call(String method, String arguments) throws ReflectiveOperationException {
     premain
         .getMethod(method, String.class, Instrumentation.class)

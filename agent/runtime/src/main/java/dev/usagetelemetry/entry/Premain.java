@@ -101,6 +101,9 @@ public final class Premain {
   public static void agentmain(String arguments, Instrumentation instrumentation) {
     String text = arguments == null ? "" : arguments;
     try {
+      if (text.startsWith(AwakeAgent.OPT_OUT)) {
+        optOut();
+      }
       if (severalJars != null && severalJars.passToBrandedCopy(text)) {
         return;
       }
@@ -118,6 +121,19 @@ public final class Premain {
     } catch (Throwable unanswered) {
       // Swallow the error so that the host application sees nothing. A command line that has asked
       // a question finds its answer file empty.
+    }
+  }
+
+  /**
+   * Opts out every copy of the agent in this JVM, and starts none. {@link BrandedCopy} calls this
+   * method by reflection in a vendor's jar, so it must keep its name in later releases.
+   */
+  public static void optOut() throws ReflectiveOperationException {
+    if (!ALL_ARGUMENTS.isEmpty() && !ALL_ARGUMENTS.contains(AwakeAgent.OPT_OUT)) {
+      if (severalJars != null) {
+        severalJars.optOutBrandedCopy();
+      }
+      ALL_ARGUMENTS.add(AwakeAgent.OPT_OUT);
     }
   }
 

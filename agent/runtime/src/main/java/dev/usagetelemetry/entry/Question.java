@@ -57,6 +57,9 @@ final class Question {
               attached && !RefusalReasons.hasAny()
                   ? ofDormant(watching)
                   : RefusalReasons.answer("no agent");
+          if (copies.contains(AwakeAgent.OPT_OUT)) {
+            answer = "{\"optedOut\": true, " + answer.substring(1);
+          }
           out.write(answer.getBytes(StandardCharsets.UTF_8));
         }
       }

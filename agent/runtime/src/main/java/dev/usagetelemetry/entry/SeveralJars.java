@@ -59,6 +59,13 @@ final class SeveralJars {
     return true;
   }
 
+  /** Opts out the agent of a vendor's jar, whose product may start only later. */
+  void optOutBrandedCopy() throws ReflectiveOperationException {
+    if (branded != null) {
+      branded.optOut();
+    }
+  }
+
   /**
    * Handles a further {@code -javaagent} option of this agent, and starts a vendor's branded jar if
    * it follows an unbranded one.

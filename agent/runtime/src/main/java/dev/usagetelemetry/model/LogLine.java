@@ -14,10 +14,12 @@ public enum LogLine {
       Form.PLAIN,
       "Sending usage telemetry to {URL}, as the service \"{LABEL}\", with the header fields {NAMES}:"),
   OPTED_OUT(Form.NOT_SENT, "since you have opted out by setting {SOURCE}"),
+  OPTED_OUT_BY_COMMAND(Form.NOT_SENT, "since you have opted out with the command optout"),
   MAY_HAVE_OPTED_OUT(Form.NOT_SENT, "since {CAUSE}, which counts as opted out"),
   NOT_DISCLOSED(Form.NOT_SENT, "since it could not be disclosed"),
   NO_ENDPOINT(Form.NOT_SENT, "since no endpoint is set"),
   FORBIDDEN(Form.NOT_SENT, "by the policy of your organization"),
+  POLICY_CHANGED(Form.NOT_SENT, "since the policy has changed in a way that needs a restart"),
   NOT_OPTED_IN(Form.NOT_SENT, "since you have not opted in"),
   DECLINED(Form.NOT_SENT, "since you have declined by setting {SOURCE}"),
   UNCLEAR_OPT_IN(Form.NOT_SENT, "since {SOURCE} is no clear yes to what would be sent now"),
@@ -27,6 +29,10 @@ public enum LogLine {
       "your yes covers the fields of another release. To share today's, set {SOURCE} to {NAME}"),
   ENDED_MEANWHILE(Form.NOT_SENT, "since this collection ended on {DATE}"),
   COLLECTION_ENDED(Form.NOTE, "nothing more is collected, since this collection ended on {DATE}"),
+  STOPPED_BY_COMMAND(
+      Form.NOTE, "you have opted out with the command optout: nothing is sent until the restart"),
+  SWITCHED_OFF(
+      Form.NOTE, "the policy of your organization has switched the agent off until the restart"),
   NOT_RECORDED(Form.NOTE, "not recorded: {WHY}"),
   FIELDS_LEFT_OUT(Form.NOTE, "left out because they could not be read: {FIELDS}"),
   FIELDS_LOST(
@@ -69,6 +75,9 @@ public enum LogLine {
   SETTING_OF_A_COPY(
       Form.NOTE,
       "setting {KEY} in {PLACE} has no effect, since that copy does not report. Use the environment variable {VARIABLE} instead"),
+  SETTING_OF_AN_APPLICATION(
+      Form.NOTE,
+      "{NAME} has no effect in an application's configuration. Use the environment variable {VARIABLE} instead"),
   MISSPELLED_SETTING(Form.NOTE, "{NAME} is not a setting. Did you mean {SETTING}?"),
   PROFILE_REPEATED(
       Form.NOTE, "profile {FILE} replaces another one of yours with the same id: {ID}"),

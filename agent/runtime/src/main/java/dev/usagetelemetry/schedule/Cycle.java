@@ -30,7 +30,8 @@ final class Cycle {
     /**
      * Waits until the given time, in nanoseconds of the ticker.
      *
-     * @return false if the server has stopped meanwhile; then the message must not be sent
+     * @return false if the server has stopped or the agent was switched off meanwhile; then the
+     *     message must not be sent
      */
     boolean until(long nanos);
   }
@@ -41,6 +42,7 @@ final class Cycle {
   private final Ticker ticker;
   private final List<CycleListener> listeners;
   private final SwallowedErrors swallowed;
+  private final Object attemptLock;
   private boolean hasLoggedEnd;
   private boolean hasLoggedRefusedKey;
 
@@ -50,7 +52,9 @@ final class Cycle {
       TelemetryLog log,
       Ticker ticker,
       List<CycleListener> listeners,
-      SwallowedErrors swallowed) {
+      SwallowedErrors swallowed,
+      Object attemptLock) {
+    this.attemptLock = attemptLock;
 
     this.sender = sender;
     this.retries = retries;
@@ -110,7 +114,9 @@ final class Cycle {
       log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
     }
     var ending = sendIfAllowed(consent, disclosed && shown, report, payload, pause);
-    sender.logNotices(this::logNotice);
+    if (!sender.isSwitchedOff()) {
+      sender.logNotices(this::logNotice);
+    }
     notifyListeners(listener -> listener.ended(report, ending, consent));
   }
 
@@ -201,16 +207,24 @@ final class Cycle {
     long first = ticker.nanos();
     long next = first;
     for (int attempt = 1; pause.until(next); attempt++) {
-      // Check consent before each retry, since somebody may have opted out meanwhile.
-      Consent now = attempt == 1 ? granted : sender.consent();
-      if (!(now instanceof Consent.Granted)) {
-        log.info(LogLine.NO_FURTHER_ATTEMPT.with(now.because()));
-        return new CycleOutcome(withoutConsent(now));
-      } else if (attempt > 1 && sender.isLastReportTooDetailed()) {
-        log.info(LogLine.NO_FURTHER_ATTEMPT.with("since a setting now restricts the messages"));
-        return new CycleOutcome(Kind.OPTED_OUT);
+      Outcome outcome;
+      synchronized (attemptLock) {
+        // Check consent before each retry. The first attempt needs that only if the command optout
+        // has come while the message was logged.
+        Consent now = attempt == 1 && !sender.isOptedOutByCommand() ? granted : sender.consent();
+        if (!(now instanceof Consent.Granted still)) {
+          log.info(LogLine.NO_FURTHER_ATTEMPT.with(now.because()));
+          return new CycleOutcome(withoutConsent(now));
+        } else if (attempt > 1 && sender.isLastReportTooDetailed()) {
+          log.info(LogLine.NO_FURTHER_ATTEMPT.with("since a setting now restricts the messages"));
+          return new CycleOutcome(Kind.OPTED_OUT);
+        } else if (attempt > 1 && !allowsAllOf(report, payload, still)) {
+          log.info(LogLine.NO_FURTHER_ATTEMPT.with("since the policy now restricts the messages"));
+          return new CycleOutcome(Kind.FORBIDDEN);
+        }
+        outcome = sender.send(granted, payload);
       }
-      if (!(sender.send(granted, payload) instanceof Outcome.Failed failed)) {
+      if (!(outcome instanceof Outcome.Failed failed)) {
         return new CycleOutcome(Kind.SENT);
       }
       Duration sinceFirst = Duration.ofNanos(ticker.nanos() - first);
@@ -225,6 +239,11 @@ final class Cycle {
       next = ticker.nanos() + delay.get().toNanos();
       notifyListeners(listener -> listener.retrying(report, failed.reason(), delay.get()));
     }
-    return new CycleOutcome(Kind.STOPPED);
+    return new CycleOutcome(sender.isSwitchedOff() ? Kind.FORBIDDEN : Kind.STOPPED);
+  }
+
+  private static boolean allowsAllOf(Report report, Payload payload, Consent.Granted consent) {
+    return report.sending(consent::covers, consent::coversToken).withheld().isEmpty()
+        && (payload.service() == null || consent.allowsLabel());
   }
 }

@@ -23,10 +23,19 @@ public interface MessageSender {
 
   /**
    * Returns the consent decision that the startup notice to the operator describes. It ignores
-   * temporary failures to read a product's own telemetry switch.
+   * temporary failures to read a product's own telemetry switch, and changes of the policy.
    */
   default Consent lastingConsent() {
     return consent();
+  }
+
+  /** Returns whether the policy has switched the agent off since the start. */
+  default boolean isSwitchedOff() {
+    return false;
+  }
+
+  default boolean isOptedOutByCommand() {
+    return false;
   }
 
   /**
@@ -60,10 +69,7 @@ public interface MessageSender {
     return false;
   }
 
-  /**
-   * Returns a log line for each setting that was set too late to have an effect. The list only
-   * grows.
-   */
+  /** Returns a log line for each setting that has no effect. */
   default List<LogText> ignoredSettings() {
     return List.of();
   }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.schedule;
 
+import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
@@ -7,8 +8,11 @@ import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.LogLine;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +62,10 @@ public final class TelemetryLoop implements Runnable {
    */
   private boolean disclosed;
 
-  private int loggedIgnoredSettings;
+  private final Set<String> loggedNotes = new HashSet<>(0);
+
+  /** Held from the last check of consent until the end of an attempt to send. */
+  private final Object attemptLock = new Object();
 
   /** When the loop last checked for deprecated features, in nanoseconds of the ticker. */
   private long lastDeprecationCheck;
@@ -116,6 +123,16 @@ public final class TelemetryLoop implements Runnable {
     LockSupport.unpark(runner);
   }
 
+  /**
+   * Decides on consent once no attempt to send is under way, which can take ten seconds. If the
+   * decision is a lasting no, the agent therefore opens no connection after this call.
+   */
+  public Consent consentAfterAttempt() {
+    synchronized (attemptLock) {
+      return sender.consent();
+    }
+  }
+
   /** Returns how long it is until the next message; empty while the server is stopped. */
   public Optional<Duration> untilNext() {
     var now = phase;
@@ -142,7 +159,9 @@ public final class TelemetryLoop implements Runnable {
   @Override
   public void run() {
     runner = Thread.currentThread();
-    tryDisclose();
+    if (!endIfSwitchedOff()) {
+      tryDisclose();
+    }
     var before = phase;
     var after = before.began;
     for (Phase current = before; !current.last; current = phase) {
@@ -170,11 +189,34 @@ public final class TelemetryLoop implements Runnable {
     }
   }
 
-  private void logIgnoredSettings() {
-    var ignored = sender.ignoredSettings();
-    while (loggedIgnoredSettings < ignored.size() && log.info(ignored.get(loggedIgnoredSettings))) {
-      loggedIgnoredSettings++;
+  /** Logs the command {@code optout} and the ignored settings, each of them once. */
+  private void logNotes() {
+    var notes = new ArrayList<>(sender.ignoredSettings());
+    if (sender.isOptedOutByCommand()) {
+      notes.add(LogLine.STOPPED_BY_COMMAND.with());
     }
+    for (var note : notes) {
+      if (!loggedNotes.contains(note.body()) && log.info(note)) {
+        loggedNotes.add(note.body());
+      }
+    }
+  }
+
+  /**
+   * Ends the loop with one line if the policy has switched the agent off, and returns whether the
+   * loop has ended. Call it before anything is logged.
+   */
+  private boolean endIfSwitchedOff() {
+    try {
+      if (!phase.last && sender.isSwitchedOff()) {
+        end();
+        log.info(LogLine.SWITCHED_OFF.with());
+      }
+    } catch (Throwable failure) {
+      // Nothing is sent after such a failure, since the decision on consent reads the policy too.
+      swallowed.note("reading the policy", failure);
+    }
+    return phase.last;
   }
 
   /**
@@ -201,23 +243,28 @@ public final class TelemetryLoop implements Runnable {
               : Ticker.NEVER;
       if (isConsentCheckDue) {
         isConsentCheckDue = false;
-        tryCheckConsent();
+        tryCheckConsent(now);
       } else if (ticker.nanos() >= nextDeprecationCheck) {
-        tryLogDeprecatedFeatures();
+        if (!endIfSwitchedOff()) {
+          tryLogDeprecatedFeatures();
+        }
       } else {
         ticker.parkUntil(Math.min(nanos, nextDeprecationCheck));
       }
     }
-    return phase == now;
+    return phase == now && !endIfSwitchedOff();
   }
 
   /**
-   * Checks consent only for the side effect of remembering any opt-out. A failure is not logged,
-   * since the next message checks again.
+   * Checks consent, so that any opt-out is remembered, and logs what has changed. A failure is not
+   * logged, since the next message checks again.
    */
-  private void tryCheckConsent() {
+  private void tryCheckConsent(Phase now) {
     try {
       sender.consent();
+      if (now.serving && !endIfSwitchedOff()) {
+        logNotes();
+      }
     } catch (Throwable failure) {
       swallowed.note("asking for consent", failure);
     }
@@ -243,7 +290,7 @@ public final class TelemetryLoop implements Runnable {
       if (!disclosed) {
         disclose();
       }
-      logIgnoredSettings();
+      logNotes();
     } catch (Throwable failure) {
       failed(failure, true);
     }
@@ -253,7 +300,7 @@ public final class TelemetryLoop implements Runnable {
     var ready = cycle;
     if (ready == null) {
       var retries = RetryPlan.within(schedule.interval());
-      ready = new Cycle(sender, retries, log, ticker, listeners, swallowed);
+      ready = new Cycle(sender, retries, log, ticker, listeners, swallowed, attemptLock);
       cycle = ready;
     }
     return ready;

@@ -22,21 +22,26 @@ public final class BadSetting extends Exception {
 
   private final String problem;
 
+  /** The source of the bad setting, without a file's name. */
+  private final String place;
+
   BadSetting(String key, Origin origin, String problem) {
-    this(printable(LogLine.BAD_SETTING, key, origin.exact(), problem), key, problem);
+    this(
+        printable(LogLine.BAD_SETTING, key, origin.exact(), problem), key, origin.brief(), problem);
   }
 
-  private BadSetting(LogText line, String key, String problem) {
+  private BadSetting(LogText line, String key, String place, String problem) {
     // No stack trace: only the message matters, and premain throws this.
     super(line.body(), null, false, false);
     this.line = line;
     this.key = key;
+    this.place = place;
     this.problem = problem;
   }
 
   /** Creates the exception for an unusable file that a setting names. */
   public static BadSetting ofFile(String key, String problem) {
-    return new BadSetting(printable(LogLine.BAD_FILE, key, problem), "", problem);
+    return new BadSetting(printable(LogLine.BAD_FILE, key, problem), "", "", problem);
   }
 
   /**
@@ -45,7 +50,7 @@ public final class BadSetting extends Exception {
    * @param problem begins with the name of the file
    */
   public static BadSetting ofProfile(String problem) {
-    return new BadSetting(printable(LogLine.BAD_PROFILE, problem), "", problem);
+    return new BadSetting(printable(LogLine.BAD_PROFILE, problem), "", "", problem);
   }
 
   /**
@@ -54,6 +59,11 @@ public final class BadSetting extends Exception {
    */
   public String messageIn(String source) {
     return (key.isEmpty() ? line : printable(LogLine.BAD_SETTING, key, source, problem)).body();
+  }
+
+  /** Returns the error message without the path of the file that has the setting. */
+  public String messageWithoutPath() {
+    return messageIn(place);
   }
 
   public LogText line() {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.settings;
 
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.settings.Statement.Authority;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -80,6 +81,9 @@ public final class LateStatements {
    * opt out or restrict. Arguments that cannot be parsed count as an opt-out.
    */
   public static List<Statement> inArgumentsOfCopy(String arguments) {
+    if (arguments.equals(AwakeAgent.OPT_OUT)) {
+      return List.of(statement(Key.OPTOUT, "true", Origin.Kind.COMMAND));
+    }
     try {
       return ListedSettings.inArguments(
           arguments, Origin.Kind.ARGUMENTS_OF_A_COPY, Authority.OPT_OUT_ONLY);

@@ -34,11 +34,12 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
      * {@code verify} opt out the processes that they start.
      */
     TRIAL_MARK("the mark of preview or verify in coredump_filter"),
+    COMMAND("the command optout"),
     /** The product's own telemetry switch, or a property in the configuration of an application. */
     PRODUCT_SETTING(""),
     /**
-     * A product's telemetry switch, an application's configuration or the system properties could
-     * not be read this time.
+     * A product's telemetry switch, an application's configuration, the system properties or the
+     * policy could not be read this time.
      */
     UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
     /**
@@ -80,6 +81,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     return kind == Kind.VARIABLE
         || kind == Kind.PROPERTY
         || kind == Kind.TRIAL_MARK
+        || kind == Kind.COMMAND
         || kind == Kind.LATE_SETTING
         || kind == Kind.UNREADABLE_ENVIRONMENT
         || kind == Kind.PRODUCT_SETTING

@@ -1,9 +1,11 @@
 package dev.usagetelemetry.settings;
 
+import dev.usagetelemetry.file.FileWriters;
 import dev.usagetelemetry.file.Presence;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import java.io.File;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An unreadable or invalid file keeps the agent off, and so does a variable that names a missing
  * file.
  */
-final class PolicyFile {
+public final class PolicyFile {
 
   static final String VARIABLE = "USAGE_TELEMETRY_POLICY";
 
@@ -43,6 +45,27 @@ final class PolicyFile {
         process.variable(VARIABLE),
         notes,
         sources);
+  }
+
+  /**
+   * Reads the policy as it is now. It keeps only the restrictions of an untrusted file, and must
+   * not be called before a server has started.
+   */
+  public static Optional<Policy> current(ProcessValues process) throws BadSetting {
+    var files = new ArrayList<File>(0);
+    var policy = read(process, new ArrayList<>(0), files);
+    return policy.isPresent() && policy.get().grants() && isUntrusted(files)
+        ? Optional.of(policy.get().restrictions())
+        : policy;
+  }
+
+  static boolean isUntrusted(List<File> policyFiles) {
+    for (File file : policyFiles) {
+      if (FileWriters.isWritableByAnybody(file)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.settings;
 
-import dev.usagetelemetry.file.FileWriters;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
@@ -211,9 +210,9 @@ public final class Settings {
   }
 
   /**
-   * Returns the organization's policy, if there is one. If arbitrary local users could have written
-   * its file, its opt-in is dropped and a redirect becomes log-only. Must not be called before a
-   * server has started.
+   * Returns the organization's policy as it was at the start, if there was one. If arbitrary local
+   * users could have written its file, its opt-in is dropped and a redirect becomes log-only. Must
+   * not be called before a server has started.
    */
   public Optional<Policy> policy() {
     return policy != null && hasUntrustedPolicy()
@@ -229,10 +228,7 @@ public final class Settings {
     if (policy == null || !policy.grants()) {
       return false;
     } else if (isPolicyUntrusted == null) {
-      isPolicyUntrusted = false;
-      for (File file : policyFiles) {
-        isPolicyUntrusted |= FileWriters.isWritableByAnybody(file);
-      }
+      isPolicyUntrusted = PolicyFile.isUntrusted(policyFiles);
     }
     return isPolicyUntrusted;
   }

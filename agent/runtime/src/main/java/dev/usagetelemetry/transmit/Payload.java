@@ -91,11 +91,11 @@ public record Payload(
   }
 
   /**
-   * Returns a copy with this process's service label if the endpoint comes from the organization's
-   * policy, and otherwise without a label. Do not call it for another process's stored message.
+   * Returns a copy with this process's service label if the organization's policy asks for it, and
+   * otherwise without a label. Do not call it for another process's stored message.
    */
   public Payload labeled(Settings settings, Consent.Granted consent) {
-    var label = consent.hasPolicyEndpoint() ? settings.service().orElse(null) : null;
+    var label = consent.allowsLabel() ? settings.service().orElse(null) : null;
     return new Payload(format, product, json, headers, key, asksForNotices, label);
   }
 

@@ -4,6 +4,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.ConsentState;
 import dev.usagetelemetry.consent.OptIn;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -137,10 +138,11 @@ public final class AgentContext {
     return consent;
   }
 
-  /**
-   * Returns a log line for each setting that was set too late to have an effect. The list only
-   * grows.
-   */
+  public boolean isOptedOutByCommand() {
+    return copies.contains(AwakeAgent.OPT_OUT);
+  }
+
+  /** Returns a log line for each setting that has no effect. */
   public List<LogText> ignoredSettings() {
     return consent().ignoredSettings();
   }

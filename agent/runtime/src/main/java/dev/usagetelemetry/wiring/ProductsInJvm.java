@@ -99,12 +99,17 @@ final class ProductsInJvm implements Products {
 
   @Override
   public boolean needsUnknownServers(ProfileHeader reporting) {
+    return isWorker() || reporting.id().equals(HookIndex.UNKNOWN_SERVER);
+  }
+
+  @Override
+  public boolean isWorker() {
     for (var server : context.servers().values()) {
       if (server.isWorker()) {
         return true;
       }
     }
-    return reporting.id().equals(HookIndex.UNKNOWN_SERVER);
+    return false;
   }
 
   @Override

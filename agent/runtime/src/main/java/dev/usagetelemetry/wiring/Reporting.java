@@ -73,6 +73,16 @@ public final class Reporting implements MessageSender {
   }
 
   @Override
+  public boolean isSwitchedOff() {
+    return context.consent().isSwitchedOff();
+  }
+
+  @Override
+  public boolean isOptedOutByCommand() {
+    return context.isOptedOutByCommand();
+  }
+
+  @Override
   public Ids ids() throws IOException {
     return idsOfProfiles().limitedTo(context.settings().ids());
   }

@@ -59,6 +59,20 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   }
 
   /**
+   * Decides on consent anew, for a person who has just changed something and wants to see the
+   * effect. After the command {@code optout} or {@code mode=off}, it lets the agent's thread log
+   * that, and waits for an attempt to send that is under way. The MBean must not call it.
+   */
+  public Consent currentConsent() {
+    var running = loop;
+    if (running == null || !(reporting.isOptedOutByCommand() || reporting.isSwitchedOff())) {
+      return reporting.consent();
+    }
+    running.requestConsentCheck();
+    return running.consentAfterAttempt();
+  }
+
+  /**
    * Registers this object as an MBean. If the host application has not started JMX yet, it tries
    * again after each message.
    */

@@ -130,9 +130,9 @@ class ConsentTest {
   void a_collection_ends_when_its_end_date_begins_in_utc() throws Exception {
     var settings = Settings.read(ENDPOINT + ",until=2027-06-30", new FakeProcess(), Map.of());
     var end = Instant.parse("2027-06-30T00:00:00Z").toEpochMilli();
-    assertThat(Consent.decide(List.of(), settings, "kafka", null, end - 1))
+    assertThat(Consent.decide(List.of(), settings, null, "kafka", null, end - 1))
         .isInstanceOf(Consent.Granted.class);
-    assertThat(Consent.decide(List.of(), settings, "kafka", null, end).describe())
+    assertThat(Consent.decide(List.of(), settings, null, "kafka", null, end).describe())
         .isEqualTo("the collection ended on 2027-06-30");
   }
 

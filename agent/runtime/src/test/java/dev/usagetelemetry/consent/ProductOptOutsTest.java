@@ -19,6 +19,7 @@ class ProductOptOutsTest {
 
   private final FakeProcess process = new FakeProcess();
   private int timesRead;
+  private int valuesRead;
 
   @ParameterizedTest
   @CsvSource({
@@ -77,6 +78,62 @@ class ProductOptOutsTest {
     assertThat(timesRead).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "usage.telemetry.privacy, privacy, PRIVACY",
+    "usage.telemetry.endpoint, endpoint, ENDPOINT",
+    "usage.telemetry.firstReport, first-report, FIRST_REPORT",
+    "USAGE_TELEMETRY_UNTIL, until, UNTIL",
+    "usage.telemetry.profiles[0], profiles, PROFILES",
+    "usage.telemetry.headers.SECRET, headers, HEADERS",
+    "usage.telemetry.policy, policy, POLICY"
+  })
+  void another_setting_is_named_with_its_variable_and_its_value_is_not_read(
+      String name, String key, String variable) throws Exception {
+    var state = state("", name, "SECRET");
+
+    assertThat(state.decide(header("wildfly"), null).describe()).isEqualTo("no endpoint is set");
+    assertThat(state.ignoredSettings())
+        .singleElement()
+        .hasToString(
+            "Usage telemetry: usage.telemetry.%s has no effect in an application's configuration."
+                + " Use the environment variable USAGE_TELEMETRY_%s instead",
+            key, variable);
+    assertThat(valuesRead).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "usage.telemetry.optin, true, 1",
+    "usage.telemetry.optin, false, 0",
+    "usage.telemetry.consent, opt-in, 1",
+    "usage.telemetry.consent, deny, 0",
+    "usage.telemetry.optout, false, 0",
+    "usage.telemetry.enabled, true, 0",
+    "usage.telemetry.port, 80, 0",
+    "shop.privacy, strict, 0"
+  })
+  void consent_is_named_unless_it_opts_out_and_another_programs_property_never_is(
+      String name, String value, int lines) throws Exception {
+    var state = state("", name, value);
+    state.decide(header("wildfly"), null);
+    state.excludes(header("hikaricp"), header("wildfly"));
+
+    assertThat(state.ignoredSettings()).hasSize(lines);
+  }
+
+  @Test
+  void a_variable_or_a_system_property_that_the_framework_lists_is_not_named() throws Exception {
+    process.variables.put("USAGE_TELEMETRY_FIRST_REPORT", "1s");
+    process.properties.put("usage.telemetry.privacy", "strict");
+    for (var name : List.of("usage.telemetry.first.report", "usage.telemetry.privacy")) {
+      var state = state("", name, "");
+      state.decide(header("wildfly"), null);
+
+      assertThat(state.ignoredSettings()).isEmpty();
+    }
+  }
+
   private ConsentState state(String arguments, String name, String value) throws Exception {
     var known =
         List.of(header("wildfly"), header("spring-boot"), header("kafka"), header("hikaricp"));
@@ -106,7 +163,11 @@ class ProductOptOutsTest {
           public List<Map.Entry<String, String>> configured(
               ProfileHeader of, String subject, Predicate<String> isSought) {
             timesRead++;
-            return isSought.test(name) ? List.of(Map.entry(name, value)) : List.of();
+            if (!isSought.test(name)) {
+              return List.of();
+            }
+            valuesRead++;
+            return List.of(Map.entry(name, value));
           }
         };
     var settings = Settings.read(arguments, new FakeProcess(), Map.of());

@@ -111,9 +111,10 @@ class LogTableTest {
               "The agent would have sent this message. If SOURCE is `the mark of preview or "
                   + "verify in coredump_filter`, [one of these "
                   + "commands](commands.md#try-the-agent-on-a-server) has started the server.");
+      case OPTED_OUT_BY_COMMAND -> aboveMessage("The agent would have sent this message.");
       case MAY_HAVE_OPTED_OUT ->
           aboveMessage(
-              "The agent cannot read something that might say no, such as the product's own "
+              "The agent cannot read something that might say no, such as the policy or the product's own "
                   + "switch, and asks again for the next message. If CAUSE begins with `the "
                   + "setting`, the server has [set a property too "
                   + "late](settings.md#properties-that-the-server-sets), and nothing is sent until "
@@ -123,6 +124,11 @@ class LogTableTest {
       case NO_ENDPOINT -> aboveMessage("The agent would send this message if it had an endpoint.");
       case FORBIDDEN ->
           aboveMessage("The [policy](consent.md#one-policy-for-all-machines) forbids sending.");
+      case POLICY_CHANGED ->
+          aboveMessage(
+              "The [changed policy](consent.md#change-the-policy) would redirect messages.");
+      case STOPPED_BY_COMMAND -> inLog("Somebody has run `optout PID`.");
+      case SWITCHED_OFF -> inLog("The policy was changed to `mode=off`. No other line follows.");
       case NOT_OPTED_IN -> aboveMessage("The product asks first, and you have not answered.");
       case DECLINED -> aboveMessage("The product asks first, and you have said no.");
       case UNCLEAR_OPT_IN ->
@@ -194,7 +200,7 @@ class LogTableTest {
       case UNCLEAR_OPT_OUT -> inLog("Correct the value of that variable or setting.");
       case HELD_BACK ->
           inLog(
-              "The product's own switch or an application's configuration gives no answer. "
+              "The policy, the product's own switch or an application's configuration gives no answer. "
                   + "Messages are sent once it answers, unless it says no.");
       case LOGGER_OFF ->
           onStandardError(
@@ -221,6 +227,8 @@ class LogTableTest {
           inLog(
               "The agent is [attached twice](troubleshooting.md#the-agent-is-attached-twice),"
                   + " and the copy that does not report can only restrict.");
+      case SETTING_OF_AN_APPLICATION ->
+          inLog("Only [an opt-out](consent.md#in-an-applications-configuration) works there.");
       case MISSPELLED_SETTING ->
           inLog(
               "The name of an environment variable or a system property is misspelled. The agent ignores its value.");

@@ -25,6 +25,8 @@ import dev.usagetelemetry.report.Value;
 import dev.usagetelemetry.transmit.Failure;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
@@ -43,6 +45,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -82,6 +85,9 @@ class TelemetryLoopTest {
   private List<DeprecatedUse> deprecated = List.of();
 
   private boolean hasMarks;
+  private boolean isSwitchedOff;
+  private volatile boolean isOptedOutByCommand;
+  private Runnable duringAttempt = () -> {};
   private boolean isLastReportTooDetailed;
   private final List<LogText> ignoredSettings = new ArrayList<>();
   private Optional<String> keyRefusal = Optional.empty();
@@ -135,6 +141,16 @@ class TelemetryLoopTest {
         }
 
         @Override
+        public boolean isSwitchedOff() {
+          return isSwitchedOff;
+        }
+
+        @Override
+        public boolean isOptedOutByCommand() {
+          return isOptedOutByCommand;
+        }
+
+        @Override
         public Ids ids() {
           return Ids.PERIOD;
         }
@@ -178,6 +194,7 @@ class TelemetryLoopTest {
         @Override
         public Outcome send(Consent.Granted consent, Payload payload) {
           assertThat(consent.endpoint()).hasToString("https://example.org/t");
+          duringAttempt.run();
           sent.add(ticker.now());
           bodies.add(payload.json());
           log.add("<sent>");
@@ -466,6 +483,93 @@ class TelemetryLoopTest {
         .contains(
             "Usage telemetry: no further attempt is made, since you have opted out by setting the"
                 + " environment variable DO_NOT_TRACK");
+  }
+
+  @Test
+  void logs_the_command_optout_once_without_waiting_for_a_message() {
+    var line = LogLine.STOPPED_BY_COMMAND.with().toString();
+    ticker.at(Duration.ofMinutes(5), this::runOptOut);
+    ticker.at(Duration.ofMinutes(6), () -> log.add("<a minute later>"));
+
+    run(Duration.ofDays(3));
+
+    assertThat(log).containsOnlyOnce(line).containsSequence(line, "<a minute later>");
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void the_command_optout_stops_a_message_that_is_just_being_logged() {
+    logTakes =
+        text -> {
+          if (text.startsWith("Sending")) {
+            runOptOut();
+          }
+          return true;
+        };
+
+    run(Duration.ofHours(2));
+
+    assertThat(sent).isEmpty();
+    assertThat(account).containsExactly("sending", "not sent: opted out");
+  }
+
+  @Test
+  @Timeout(20)
+  void a_confirmation_waits_for_the_attempt_that_is_under_way() throws Exception {
+    var command = new Thread(() -> loop.consentAfterAttempt());
+    var states = new ArrayList<Thread.State>();
+    var settled = Set.of(Thread.State.BLOCKED, Thread.State.TERMINATED);
+    duringAttempt =
+        () -> {
+          command.start();
+          states.add(await().until(command::getState, settled::contains));
+        };
+
+    run(Duration.ofHours(2));
+
+    command.join();
+    assertThat(states).containsExactly(Thread.State.BLOCKED);
+  }
+
+  private void runOptOut() {
+    isOptedOutByCommand = true;
+    consents = () -> consent(Map.of("DO_NOT_TRACK", "1"), true);
+    loop.requestConsentCheck();
+  }
+
+  /** The times are before the first message, before its retry, and between two messages. */
+  @ParameterizedTest
+  @CsvSource({"PT5M, ''", "PT1H1S, not sent: forbidden by policy", "PT90M, sent"})
+  void after_mode_off_it_logs_one_line_and_then_nothing(Duration time, String lastOutcome) {
+    hasMarks = true;
+    answers.add(STATUS_500);
+    ticker.at(
+        time,
+        () -> {
+          isSwitchedOff = true;
+          ignoredSettings.add(LogLine.SETTING_TOO_LATE.with("ledger"));
+          uses.add(new DeprecatedUse("a", "", new Deprecation("", "5.0", "Use b.")));
+          log.clear();
+        });
+
+    run(Duration.ofDays(3));
+
+    assertThat(log).containsExactly(LogLine.SWITCHED_OFF.with().toString());
+    assertThat(account.isEmpty() ? "" : account.get(account.size() - 1)).isEqualTo(lastOutcome);
+  }
+
+  @Test
+  void does_not_retry_a_message_with_a_section_that_the_policy_has_dropped(@TempDir Path folder)
+      throws Exception {
+    answers.add(STATUS_500);
+    var policy = Files.writeString(folder.resolve("policy"), "mode=allow\nsections=version");
+    var narrower = consent(Map.of("USAGE_TELEMETRY_POLICY", policy.toString()), true);
+    consents = () -> sent.isEmpty() ? granted() : narrower;
+
+    run(Duration.ofHours(2));
+
+    assertThat(sent).containsExactly(HOUR);
+    assertThat(account).endsWith("not sent: forbidden by policy");
   }
 
   @Test

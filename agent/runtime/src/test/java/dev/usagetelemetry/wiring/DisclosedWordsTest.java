@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.consent.Consent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,21 @@ class DisclosedWordsTest {
     assertThat(jvm.disclosure("kafka"))
         .endsWith("usage-telemetry-agent.jar preview PID")
         .doesNotContain("http");
+  }
+
+  @Test
+  void without_an_endpoint_and_a_company_nobody_is_said_to_collect() throws Exception {
+    jvm.brand.remove("endpoint");
+    assertThat(jvm.disclosure("kafka")).contains("Example Ltd collects usage data about");
+    jvm.brand.remove("company");
+    assertDisclosed("The telemetry agent writes usage data about Apache Kafka to this log.");
+    assertDisclosed("Nothing is sent, since no endpoint is set.");
+    for (var arguments : List.of("optout=true", "consent=opt-in", "third-party=true")) {
+      jvm.arguments = arguments;
+      assertThat(jvm.disclosure("jetty"))
+          .contains("writes usage data about Eclipse Jetty, a part of this server, to this log.")
+          .doesNotContain("distributor", "collects", "like to collect");
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.usagetelemetry.cli.message.LedgerCommand;
 import dev.usagetelemetry.cli.message.NoticesCommand;
 import dev.usagetelemetry.cli.message.ReceiveCommand;
 import dev.usagetelemetry.cli.server.ExplainCommand;
+import dev.usagetelemetry.cli.server.OptOutCommand;
 import dev.usagetelemetry.cli.server.PreviewCommand;
 import dev.usagetelemetry.cli.server.StatusCommand;
 import dev.usagetelemetry.cli.server.VerifyCommand;
@@ -40,6 +41,7 @@ import picocli.CommandLine;
       BrandCommand.class,
       PreviewCommand.class,
       StatusCommand.class,
+      OptOutCommand.class,
       ExplainCommand.class,
       VerifyCommand.class,
       LedgerCommand.class,

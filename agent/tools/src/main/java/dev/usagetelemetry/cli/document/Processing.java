@@ -98,7 +98,8 @@ public record Processing(
   }
 
   boolean requiresOptIn() {
-    return Consent.isOptInRequired(settings.statements().all(Key.CONSENT), settings);
+    return Consent.isOptInRequired(
+        settings.statements().all(Key.CONSENT), settings.policy().orElse(null));
   }
 
   String optInVariable() {
@@ -235,8 +236,10 @@ public record Processing(
     var profile = dictionary.profile();
     var question = new OptIn(optInVariable(), fields::name);
     var statements = settings.statements().all(Key.CONSENT);
+    var policy = settings.policy().orElse(null);
     var undecided =
-        Consent.decide(statements, settings, profile.id(), question, System.currentTimeMillis());
+        Consent.decide(
+            statements, settings, policy, profile.id(), question, System.currentTimeMillis());
     return Disclosure.text(identity, sentIds(), undecided).strip();
   }
 }

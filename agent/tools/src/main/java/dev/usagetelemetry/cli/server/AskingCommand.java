@@ -15,11 +15,13 @@ import tools.jackson.databind.JsonNode;
  */
 abstract class AskingCommand extends Command {
 
+  static final String PID_DESCRIPTION =
+      "The id of a process that has the agent. The JDK's jcmd lists all JVMs.";
+  static final String NOT_A_PID = "PID must be a number; \"jcmd -l\" lists the JVMs";
+
   private final String question;
 
-  @Parameters(
-      paramLabel = "PID",
-      description = "The id of a process that has the agent. The JDK's jcmd lists all JVMs.")
+  @Parameters(paramLabel = "PID", description = PID_DESCRIPTION)
   private String pid;
 
   @Option(names = "--json", description = "Prints the answer as JSON.")
@@ -32,7 +34,7 @@ abstract class AskingCommand extends Command {
   @Override
   public final Integer call() throws IOException {
     if (!pid.chars().allMatch(Character::isDigit)) {
-      throw usageError("PID must be a number; \"jcmd -l\" lists the JVMs");
+      throw usageError(NOT_A_PID);
     }
     var answer = new Attachment(pid).ask(question);
     if (json) {
@@ -59,7 +61,7 @@ abstract class AskingCommand extends Command {
     return stateOf(answer).equals(Optional.of(state));
   }
 
-  private static Optional<AgentState> stateOf(JsonNode answer) {
+  static Optional<AgentState> stateOf(JsonNode answer) {
     return AgentState.of(answer.at("/state").asString());
   }
 

@@ -41,7 +41,7 @@ final class Attachment {
     }
     try (var place = AnswerInbox.of(pid)) {
       Progress.show("Asking process " + pid);
-      if (!question.equals("status")) {
+      if (question.equals("preview") || question.equals("explain")) {
         RemoteJvm.collectGarbageIfTheAgentCannot(pid);
       }
       load("?" + question + ":" + place.remotePath());

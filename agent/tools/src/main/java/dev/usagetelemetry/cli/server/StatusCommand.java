@@ -15,6 +15,8 @@ import tools.jackson.databind.JsonNode;
         "Shows the state of the agent in a JVM: product, consent, the last message and the next.")
 public final class StatusCommand extends AskingCommand {
 
+  private static final String STOP_NOW = "run the command optout PID, which needs no restart";
+
   StatusCommand() {
     super("status");
   }
@@ -24,12 +26,14 @@ public final class StatusCommand extends AskingCommand {
     line("Product", answer.at("/product").asString(""));
     line("State", describe(answer));
     answer.path(Answers.IGNORED_SETTINGS).forEach(setting -> line("Ignored", setting.asString()));
+    var isOptedOut = answer.path(Answers.OPTED_OUT).asBoolean(false);
     if (!answer.has("consent")) {
+      line("Consent", isOptedOut ? "opted out by the command optout" : "");
+      line("Stop now", answer.has("product") && !isOptedOut ? STOP_NOW : "");
       return;
     }
     line("Consent", answer.at("/consent").asString());
     line("Opt in", answer.at("/renewal").asString(""));
-    var isOptedOut = answer.at("/optedOut").asBoolean(false);
     var endpoint = answer.at("/endpoint").asString();
     line("Endpoint", isOptedOut && endpoint.isEmpty() ? "none in use" : orNone(endpoint));
     var service = answer.at("/service").asString("");
@@ -45,11 +49,18 @@ public final class StatusCommand extends AskingCommand {
     line("Advisories", answer.at("/notices/advisories").asInt(-1) == 0 ? "none known" : "");
     line("Support", support(answer.at("/notices/supportEnds").asString("")));
     if (!isOptedOut) {
-      // An agent of an earlier release does not report its opt-out variable, so fall back to the
-      // general one.
-      var variable = answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");
+      var variable = optOutVariable(answer);
       line("Opt out", "set " + variable + "=true in the server's environment, and restart it");
+      line("Stop now", STOP_NOW);
     }
+  }
+
+  /**
+   * Returns the product's opt-out variable. Falls back to the general one, since an agent names
+   * none if it is of an earlier release, or its server has not started.
+   */
+  static String optOutVariable(JsonNode answer) {
+    return answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");
   }
 
   private static String support(String end) {

@@ -256,6 +256,14 @@ class ProductDocumentsTest {
         .contains("one hour after", "one message a day", "over HTTPS", "receipt=true");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"opt-in", "opt-out"})
+  void the_notice_names_the_command_and_the_variable_that_always_opt_out(String consent)
+      throws Exception {
+    assertThat(document("notice.md", "kafka", Map.of("consent", consent)))
+        .contains("optout PID", "DO_NOT_TRACK=true");
+  }
+
   @Test
   void documents_speak_only_of_the_ids_that_the_profile_has() throws Exception {
     for (var name : List.of("review.md", "record.md", "notice.md", "what-we-collect.html")) {
