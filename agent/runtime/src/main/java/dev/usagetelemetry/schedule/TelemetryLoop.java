@@ -211,6 +211,8 @@ public final class TelemetryLoop implements Runnable {
       if (!phase.last && sender.isSwitchedOff()) {
         end();
         log.info(LogLine.SWITCHED_OFF.with());
+        // Decide once more, since the MBean shows the last decision from now on.
+        sender.consent();
       }
     } catch (Throwable failure) {
       // Nothing is sent after such a failure, since the decision on consent reads the policy too.
