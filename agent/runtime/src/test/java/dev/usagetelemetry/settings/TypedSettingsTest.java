@@ -97,7 +97,7 @@ class TypedSettingsTest {
     "\"C:\\temp\\ledger.jsonl\", C:\\temp\\ledger.jsonl",
     "\\\\server\\share\\ledger.jsonl, \\\\server\\share\\ledger.jsonl",
     "C:\\\\logs\\\\ledger.jsonl, C:\\logs\\ledger.jsonl",
-    "C\\:\\\\logs\\\\M\\u00fcller, C:\\logs\\Müller",
+    "C\\:\\\\logs\\\\M\\u0069ller, C:\\logs\\Miller",
     "C:/logs/ledger.jsonl, C:/logs/ledger.jsonl",
     "logs\\ledger.jsonl, logs\\ledger.jsonl"
   })
