@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.duckdb.Rows;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import dev.usagetelemetry.collector.schema.Era;
 import dev.usagetelemetry.collector.schema.History;
 import dev.usagetelemetry.collector.schema.Product;
@@ -38,11 +39,42 @@ public final class PackedDays {
    * Lists each Parquet file with a digest of its column names and types, so that files with equal
    * columns can be read together.
    */
-  private static final String LAYOUTS =
-      """
-      SELECT file_name, md5(string_agg(concat(name, ' ', type, converted_type), ','))
-      FROM parquet_schema([%s]) GROUP BY 1 ORDER BY 1
-      """;
+  private static final SqlTemplate LAYOUTS =
+      new SqlTemplate(
+          """
+          SELECT file_name, md5(string_agg(concat(name, ' ', type, converted_type), ','))
+          FROM parquet_schema([${files}]) GROUP BY 1 ORDER BY 1
+          """);
+
+  /** Reads files that have equal columns, and gives each stored column its alias. */
+  private static final SqlTemplate FILES_OF_LAYOUT =
+      new SqlTemplate("SELECT ${storedColumns} FROM read_parquet([${files}])");
+
+  /**
+   * Reads all files. The era of a row is the range of releases whose schema it has, and decides
+   * which field each of its stored columns holds.
+   */
+  private static final SqlTemplate ALL_DAYS =
+      new SqlTemplate(
+          """
+          (SELECT ${fieldColumns}
+           FROM (SELECT *, ${eraOfVersion} AS ${era}
+                 FROM (${unionOfLayouts})))\
+          """);
+
+  private static final SqlTemplate BY_ERA =
+      new SqlTemplate("CASE WHEN ${isWantedEra} THEN ${value} ELSE ${otherwise} END");
+
+  private static final SqlTemplate IF_LISTED =
+      new SqlTemplate("CASE WHEN ${value} IN (${words}) THEN ${value} END");
+
+  private static final SqlTemplate UNLESS_LISTED =
+      new SqlTemplate("CASE WHEN ${value} NOT IN (${words}) THEN ${value} END");
+
+  private static final SqlTemplate UNLESS_NONE = new SqlTemplate("nullif(${value}, ${none})");
+
+  private static final SqlTemplate UNLESS_EMPTY =
+      new SqlTemplate("CASE WHEN cardinality(${map}) > 0 THEN ${map} END");
 
   private final Product product;
   private final History history;
@@ -64,8 +96,12 @@ public final class PackedDays {
     var days = new PackedDays(product);
     var union = days.union(connection, files);
     var version = days.stored.getOrDefault(new StoredColumn("version", "VARCHAR"), "NULL::VARCHAR");
-    return "(SELECT %s FROM (SELECT *, %s AS %s FROM (%s)))"
-        .formatted(days.columns(), Eras.number(product, version), ERA, union);
+    return ALL_DAYS
+        .with("fieldColumns", days.columns())
+        .with("eraOfVersion", Eras.number(product, version))
+        .with("era", ERA)
+        .with("unionOfLayouts", union)
+        .sql();
   }
 
   /**
@@ -74,7 +110,7 @@ public final class PackedDays {
    */
   private String union(Connection connection, List<Path> files) throws SQLException {
     var byLayout = new LinkedHashMap<String, List<Path>>();
-    for (var row : Rows.of(connection, LAYOUTS.formatted(literals(files)))) {
+    for (var row : Rows.of(connection, LAYOUTS.with("files", literals(files)).sql())) {
       byLayout
           .computeIfAbsent(String.valueOf(row.get(1)), none -> new ArrayList<>())
           .add(Path.of(String.valueOf(row.get(0))));
@@ -83,18 +119,18 @@ public final class PackedDays {
     for (var alike : byLayout.values()) {
       var columns = new ArrayList<String>();
       StoredColumn.in(connection, alike.get(0))
-          .forEach(
-              (column, name) ->
-                  columns.add(
-                      DuckDb.quoteIdentifier(name)
-                          + " AS "
-                          + stored.computeIfAbsent(
-                              column, first -> "\"stored " + stored.size() + "\"")));
+          .forEach((column, name) -> columns.add(DuckDb.quoteIdentifier(name) + " AS " + alias(column)));
       selects.add(
-          "SELECT %s FROM read_parquet([%s])"
-              .formatted(String.join(", ", columns), literals(alike)));
+          FILES_OF_LAYOUT
+              .with("storedColumns", String.join(", ", columns))
+              .with("files", literals(alike))
+              .sql());
     }
     return String.join(" UNION ALL BY NAME ", selects);
+  }
+
+  private String alias(StoredColumn column) {
+    return stored.computeIfAbsent(column, first -> "\"stored " + stored.size() + "\"");
   }
 
   private static String literals(List<Path> files) {
@@ -138,8 +174,8 @@ public final class PackedDays {
               .flatMap(each -> each.words().stream())
               .map(DuckDb::quoteLiteral)
               .collect(joining(", "));
-      return "CASE WHEN %1$s %2$s (%3$s) THEN %1$s END"
-          .formatted(stored, field.words().isEmpty() ? "NOT IN" : "IN", tokens);
+      var ownValues = field.words().isEmpty() ? UNLESS_LISTED : IF_LISTED;
+      return ownValues.with("value", stored).with("words", tokens).sql();
     }
     return only(era -> history.owns(era, field), reported(List.of(field), stored), "NULL");
   }
@@ -155,10 +191,10 @@ public final class PackedDays {
         switch (first.kind()) {
           case SIZE, WORD ->
               first.isListed()
-                  ? "nullif(%s, %s)".formatted(value, Columns.none(first.kind()))
+                  ? UNLESS_NONE.with("value", value).with("none", Columns.none(first.kind())).sql()
                   : value;
           case MAP, VERSION_TALLY ->
-              "CASE WHEN cardinality(%1$s) > 0 THEN %1$s END".formatted(value);
+              UNLESS_EMPTY.with("map", value).sql();
           case FLAG, ID, TIME_SPAN -> value;
         };
     return only(
@@ -170,8 +206,7 @@ public final class PackedDays {
   private String only(Predicate<Era> isWanted, String value, String otherwise) {
     return value.equals(otherwise) || history.eras().stream().allMatch(isWanted)
         ? value
-        : "CASE WHEN %s THEN %s ELSE %s END"
-            .formatted(Eras.among(product, ERA, isWanted), value, otherwise);
+        : BY_ERA.with("isWantedEra", Eras.among(product, ERA, isWanted)).with("value", value).with("otherwise", otherwise).sql();
   }
 
   public static String typeOf(SchemaField field) {

@@ -2,9 +2,11 @@ package dev.usagetelemetry.collector.figures.use;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
+import dev.usagetelemetry.collector.duckdb.ExpressionChunk;
 import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.days.FieldRows;
 import dev.usagetelemetry.collector.figures.days.UseRate;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
@@ -32,14 +34,36 @@ final class DailySums {
   private static final int DAYS = 60;
 
   /**
-   * Sums each field on each day, without the omitted short-lived nodes. The fourth column is true
-   * if the sum is 0 although an omitted node has a count above zero.
+   * Sums some fields on each day, without the omitted short-lived nodes. The query first groups the
+   * messages by installation, with a list that has one {@link #SUMS_OF_FIELD} for each field. That
+   * is much faster than grouping one row for each message and field.
+   *
+   * <p>A sum is a false zero if it is 0 although an omitted node has a count above zero.
    */
-  private static final String SQL =
-      """
-      SELECT day, %1$s, sum(weights), max(most) = 0 AND max(max(most)) OVER (PARTITION BY day, %1$s) > 0, %2$s
-      FROM %3$s GROUP BY day, %1$s, omitted QUALIFY NOT omitted
-      """;
+  private static final SqlTemplate DAILY_SUMS =
+      new SqlTemplate(
+          """
+          WITH by_installation AS (
+            SELECT day, ${installation}, ${isOmitted} AS omitted, ${sumsOfFields} AS "all fields"
+            FROM ${messages}
+            GROUP BY ALL
+          ), by_field AS (
+            SELECT * EXCLUDE ("all fields"),
+              unnest(${placesOfFields}) AS place,
+              unnest("all fields", recursive := true)
+            FROM by_installation
+          )
+          SELECT day, place,
+            sum(weights) AS installations,
+            max(most) = 0 AND max(max(most)) OVER (PARTITION BY day, place) > 0 AS is_false_zero,
+            ${roundedSum}
+          FROM by_field
+          GROUP BY day, place, omitted
+          QUALIFY NOT omitted
+          """);
+
+  private static final SqlTemplate SUMS_OF_FIELD =
+      new SqlTemplate("{weights: sum(${weight}), most: max(${count}), ${partsOfRoundedSum}}");
 
   private record Summed(
       LocalDate day, int place, double installations, boolean isFalseZero, RoundedSum sum) {}
@@ -56,31 +80,43 @@ final class DailySums {
     this.span = reporters.messages().span().last(DAYS);
     var counts = reporters.counts();
     var messages = reporters.messages().during(span);
-    var keys =
-        "day, %s, %s AS omitted"
-            .formatted(Sum.BY_INSTALLATION, reporters.withShortLived() ? "false" : "_short_lived");
     var weight = counts.estimates().haveLastingIds() ? "0" : "_max_weight";
+    var query =
+        DAILY_SUMS
+            .with("installation", Sum.BY_INSTALLATION)
+            .with("isOmitted", reporters.withShortLived() ? "false" : "_short_lived")
+            .with("messages", messages)
+            .with("roundedSum", RoundedSum.SQL);
+    // The elements of an SQL list have one type, so fields with different meanings stay apart.
     for (var alike : fields.stream().collect(groupingBy(SchemaField::meaning)).values()) {
-      UnaryOperator<String> scaled =
-          alike.get(0).meaning() == Meaning.USES ? UseRate::of : UnaryOperator.identity();
-      UnaryOperator<String> partial =
-          count ->
-              "weights: sum(%s), most: max(%s), %s"
-                  .formatted(weight, count, RoundedSum.partial(count, scaled));
-      for (var batch : FieldRows.grouped(messages, keys, partial, alike)) {
-        var sql = SQL.formatted(FieldRows.PLACE, RoundedSum.SQL, batch);
-        for (var row : Records.of(Summed.class, batch.derive(sql))) {
-          var sum =
-              row.sum()
-                  .times(
-                      counts.estimates().scale(row.day(), counts.counted(), row.installations()));
-          if (row.isFalseZero() || sum.isReported()) {
-            lines
-                .computeIfAbsent(alike.get(row.place()), none -> new HashMap<>())
-                .put(row.day(), row.isFalseZero() ? Optional.empty() : Optional.of(sum));
-          }
+      var sumsOfFields = alike.stream().map(field -> sumsOf(field, weight)).toList();
+      for (var chunk : ExpressionChunk.split(sumsOfFields)) {
+        var sql =
+            query.with("sumsOfFields", chunk.list("%s")).with("placesOfFields", chunk.places());
+        for (var row : Records.of(Summed.class, messages.derive(sql.sql()))) {
+          var scale = counts.estimates().scale(row.day(), counts.counted(), row.installations());
+          add(alike.get(row.place()), row, row.sum().times(scale));
         }
       }
+    }
+  }
+
+  private static String sumsOf(SchemaField field, String weight) {
+    var count = DuckDb.quoteIdentifier(field.column());
+    UnaryOperator<String> scaled =
+        field.meaning() == Meaning.USES ? UseRate::of : UnaryOperator.identity();
+    return SUMS_OF_FIELD
+        .with("weight", weight)
+        .with("count", count)
+        .with("partsOfRoundedSum", RoundedSum.partial(count, scaled))
+        .sql();
+  }
+
+  private void add(SchemaField field, Summed row, RoundedSum scaled) {
+    if (row.isFalseZero() || scaled.isReported()) {
+      lines
+          .computeIfAbsent(field, none -> new HashMap<>())
+          .put(row.day(), row.isFalseZero() ? Optional.empty() : Optional.of(scaled));
     }
   }
 
