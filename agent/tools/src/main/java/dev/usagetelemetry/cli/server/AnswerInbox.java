@@ -30,10 +30,6 @@ final class AnswerInbox implements AutoCloseable {
     this.remotePath = remotePath;
   }
 
-  Path localPath() {
-    return localPath;
-  }
-
   Path remotePath() {
     return remotePath;
   }

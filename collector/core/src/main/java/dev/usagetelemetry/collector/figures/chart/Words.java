@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.figures.chart;
 
 import dev.usagetelemetry.collector.suppression.Breakdown;
-import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.List;
@@ -19,10 +18,6 @@ public final class Words {
     return last < 1
         ? String.join("", words)
         : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
-  }
-
-  public static String nodes(Figure nodes) {
-    return nodes + (nodes.isOne() ? " node" : " nodes");
   }
 
   /** Joins sentences into a paragraph. It skips empty sentences, and adds a missing period. */
