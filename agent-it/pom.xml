@@ -319,51 +319,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pfaults: every fault around the agent, by name, and their table. -->
+      <!-- mvn verify -Pfaults: every fault around the agent, by name. -->
       <id>faults</id>
       <properties>
         <it.tests>dev/usagetelemetry/it/fault/*IT.java</it.tests>
         <it.forks>2</it.forks>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>table-of-faults</id>
-                <!-- Comes before failsafe's verify, which ends the build if a test has failed. -->
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <mainClass>dev.usagetelemetry.it.fault.FaultTable</mainClass>
-                  <arguments>
-                    <argument>${maven.build.timestamp}</argument>
-                  </arguments>
-                  <classpathScope>test</classpathScope>
-                  <systemProperties>
-                    <systemProperty>
-                      <key>it.target</key>
-                      <value>${project.build.directory}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.module</key>
-                      <value>${project.basedir}</value>
-                    </systemProperty>
-                    <systemProperty>
-                      <key>it.write-pages</key>
-                      <value>${it.write-pages}</value>
-                    </systemProperty>
-                  </systemProperties>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- mvn verify -Dmeasure=NAME: the tests with that tag, then that target of measure.xml. -->

@@ -11,7 +11,7 @@ class AgentFaultsIT extends Family {
   private static final String TWICE = "Usage telemetry is (already )?attached to this JVM.*";
 
   AgentFaultsIT() {
-    super("AGENTS", "Other agents", "before and after ours, and ours twice");
+    super("AGENTS");
   }
 
   @Override

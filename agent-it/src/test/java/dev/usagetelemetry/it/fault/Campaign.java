@@ -22,7 +22,7 @@ public final class Campaign {
   /** A test for each fault of these courses, in order. */
   public static Stream<DynamicTest> of(String family, List<FaultSequence> courses)
       throws IOException {
-    FaultTable.clear(family);
+    Verdicts.clear(family);
     var threads = Executors.newFixedThreadPool(AT_A_TIME);
     return courses.stream().map(sequence -> begin(family, sequence, threads)).toList().stream()
         .flatMap(tests -> tests)

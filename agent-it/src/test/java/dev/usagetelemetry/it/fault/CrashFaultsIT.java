@@ -16,7 +16,7 @@ import java.util.List;
 class CrashFaultsIT extends Family {
 
   CrashFaultsIT() {
-    super("ENDS", "Host shutdown", "exits, signals, a full heap, in the middle of a report");
+    super("ENDS");
   }
 
   @Override

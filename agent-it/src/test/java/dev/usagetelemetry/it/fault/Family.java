@@ -9,23 +9,12 @@ import org.junit.jupiter.api.TestFactory;
 abstract class Family {
 
   private final String name;
-  private final String title;
-  private final String examples;
 
-  /**
-   * A kind of fault.
-   *
-   * @param name short, for files
-   * @param title for people
-   * @param examples of its faults
-   */
-  Family(String name, String title, String examples) {
+  /** Creates a family with a short name, which is also the folder of its results. */
+  Family(String name) {
     this.name = name;
-    this.title = title;
-    this.examples = examples;
   }
 
-  /** In the order of the document. */
   static List<Family> all() {
     return List.of(
         new SettingFaultsIT(),
@@ -56,18 +45,5 @@ abstract class Family {
 
   String name() {
     return name;
-  }
-
-  String title() {
-    return title;
-  }
-
-  String examples() {
-    return examples;
-  }
-
-  /** How many faults it has. */
-  int size() throws Exception {
-    return courses().stream().mapToInt(course -> course.faults().size()).sum();
   }
 }

@@ -13,10 +13,7 @@ import java.util.List;
 class FileFaultsIT extends Family {
 
   FileFaultsIT() {
-    super(
-        "FILES",
-        "Files that settings name",
-        "pipes, devices, links, files of 300 MB or in another encoding");
+    super("FILES");
   }
 
   @Override

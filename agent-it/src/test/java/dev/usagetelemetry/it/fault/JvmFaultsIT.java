@@ -63,10 +63,7 @@ class JvmFaultsIT extends Family {
           "-Djdk.instrument.traceUsage=false");
 
   JvmFaultsIT() {
-    super(
-        "JVMS",
-        "JVMs",
-        "17 and 25: GCs, small heaps, encodings, archives, AOT, jlink, the module path");
+    super("JVMS");
   }
 
   @Override

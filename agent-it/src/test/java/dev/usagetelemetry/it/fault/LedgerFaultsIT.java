@@ -23,8 +23,7 @@ class LedgerFaultsIT extends Family {
   private static final List<FileLock> LOCKS = new CopyOnWriteArrayList<>();
 
   LedgerFaultsIT() {
-    super(
-        "LEDGERS", "Ledgers", "a full disk, a device, another program's log, deleted while in use");
+    super("LEDGERS");
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.util.List;
 class MachineFaultsIT extends Family {
 
   MachineFaultsIT() {
-    super("MACHINES", "Machines", "no home, no user, no `/proc`, closed streams, limits, locales");
+    super("MACHINES");
   }
 
   @Override

@@ -19,8 +19,7 @@ class NameFaultsIT extends Family {
       NOT_FOUND + "|timed out|the name lookup of an earlier attempt is still running";
 
   NameFaultsIT() {
-    super(
-        "NAMES", "Name servers", "do not know the name, fail, do not answer, answer with garbage");
+    super("NAMES");
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.util.List;
 class OptOutFaultsIT extends Family {
 
   OptOutFaultsIT() {
-    super("OPT_OUTS", "Opt-outs", "clear, unclear and contradictory ones");
+    super("OPT_OUTS");
   }
 
   @Override

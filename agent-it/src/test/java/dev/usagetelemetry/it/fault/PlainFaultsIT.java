@@ -18,10 +18,7 @@ class PlainFaultsIT extends Family {
   private static final String OK = "HTTP/1.1 200 OK\r\n";
 
   PlainFaultsIT() {
-    super(
-        "ENDPOINTS",
-        "Endpoints",
-        "resets at each stage, answers one byte at a time, endless answers, each status");
+    super("ENDPOINTS");
   }
 
   @Override

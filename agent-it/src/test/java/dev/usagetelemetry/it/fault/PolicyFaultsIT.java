@@ -10,7 +10,7 @@ class PolicyFaultsIT extends Family {
   private static final String VARIABLE = "USAGE_TELEMETRY_POLICY";
 
   PolicyFaultsIT() {
-    super("POLICIES", "Policies", "unreadable, garbled, in a folder without search permission");
+    super("POLICIES");
   }
 
   @Override

@@ -12,7 +12,7 @@ class ProfileFaultsIT extends Family {
           + " \"means\": \"started\"}}, \"logReachesConsole\": true";
 
   ProfileFaultsIT() {
-    super("PROFILES", "Profiles", "broken JSON, broken expressions, texts with control characters");
+    super("PROFILES");
   }
 
   @Override

@@ -15,7 +15,7 @@ class ProxyFaultsIT extends Family {
   private static final String LET_THROUGH = "HTTP/1.1 200 Connection established\r\n\r\n";
 
   ProxyFaultsIT() {
-    super("PROXIES", "Proxies", "refuse, hang, answer with garbage; settings that cannot be used");
+    super("PROXIES");
   }
 
   @Override

@@ -17,10 +17,7 @@ class ReadFaultsIT extends Family {
   private static final int STUCK_AT_A_TIME = 4;
 
   ReadFaultsIT() {
-    super(
-        "OBJECTS",
-        "Objects in the host",
-        "throw, block, spin, recurse, never end, change while they are read");
+    super("OBJECTS");
   }
 
   @Override

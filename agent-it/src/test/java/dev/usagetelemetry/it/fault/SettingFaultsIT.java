@@ -42,7 +42,7 @@ class SettingFaultsIT extends Family {
           + " confg optuot verson presicion rotaton leger";
 
   SettingFaultsIT() {
-    super("SETTINGS", "Agent settings", "each key misspelled, and set to garbage, in each place");
+    super("SETTINGS");
   }
 
   @Override

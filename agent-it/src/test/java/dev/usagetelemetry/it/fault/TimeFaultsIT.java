@@ -15,7 +15,7 @@ class TimeFaultsIT extends Family {
   private static final String LIBRARY = "faketime/libfaketimeMT.so.1";
 
   TimeFaultsIT() {
-    super("TIME", "Time", "clocks that are wrong, slow, or set forward and back; a paused host");
+    super("TIME");
   }
 
   @Override

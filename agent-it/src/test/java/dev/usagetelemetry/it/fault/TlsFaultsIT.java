@@ -25,10 +25,7 @@ class TlsFaultsIT extends Family {
   private static final String PROMISE = "\u0016\u0003\u0003@\0\u0002";
 
   TlsFaultsIT() {
-    super(
-        "TLS",
-        "TLS",
-        "expired, mismatched and untrusted certificates; handshakes that break off or hang");
+    super("TLS");
   }
 
   @Override

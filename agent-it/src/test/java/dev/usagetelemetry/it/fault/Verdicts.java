@@ -1,15 +1,16 @@
 package dev.usagetelemetry.it.fault;
 
+import dev.usagetelemetry.it.artifact.Built;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The verdict on each fault of a course, for its test and for the table. */
+/** The verdict on each fault of a course, for its test and for a file in target/faults. */
 public final class Verdicts {
-
-  private static final String PASSED = "passed";
 
   private final String family;
 
@@ -34,7 +35,7 @@ public final class Verdicts {
    * @param seen what the host did and the agent said, in a few words
    */
   void passed(String fault, String seen) throws IOException {
-    record(fault, PASSED, seen);
+    record(fault, "passed", seen);
     failures.remove(fault);
     begin();
   }
@@ -52,9 +53,17 @@ public final class Verdicts {
     }
   }
 
-  /** Whether a saved row says that its fault has passed. */
-  static boolean isPassed(String row) {
-    return row.split("\t", -1)[2].equals(PASSED);
+  /** Deletes a family's results from earlier runs, since a fault may have a new name. */
+  static void clear(String family) throws IOException {
+    try (var rows = Files.list(folder(family))) {
+      for (var row : rows.toList()) {
+        Files.delete(row);
+      }
+    }
+  }
+
+  private static Path folder(String family) throws IOException {
+    return Files.createDirectories(Built.target().resolve("faults").resolve(family));
   }
 
   private void record(String fault, String verdict, String seen) throws IOException {
@@ -68,6 +77,6 @@ public final class Verdicts {
             verdict,
             seconds,
             seen.replaceAll("\\s+", " "));
-    FaultTable.save(family, fault, row);
+    Files.writeString(folder(family).resolve(Integer.toHexString(fault.hashCode()) + ".tsv"), row);
   }
 }
