@@ -90,7 +90,7 @@ public final class Answers {
 
   private void write(String question, JsonGenerator answer) throws IOException {
     var status = telemetry == null ? null : telemetry.status();
-    var server = status == null ? context.precedence().highestKnown() : status.server();
+    var server = status == null ? context.choice().bestKnown() : status.server();
     answer.writeStringProperty("state", state(server, status).token());
     var unfollowed =
         context

@@ -48,7 +48,7 @@ public final class ExpectedConfiguration {
         followsPort
             || reporting.hasStartedByListening()
             || profiles.isGuess(profiles.header(reporting.profile()));
-    if (!isBarePort || sincePort >= Precedence.GRACE_PERIOD || isCaptured()) {
+    if (!isBarePort || sincePort >= GracePeriod.USUAL.nanos() || isCaptured()) {
       return false;
     }
     if (mayHaveFramework == null) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,13 +95,13 @@ public final class InheritedStart {
   private static boolean isDue(Platforms known, @Nullable Server platform, long served) {
     long wait;
     if (platform == null) {
-      wait = known.isAnyExpected() ? Precedence.GRACE_PERIOD : ServingTime.STEADY;
+      wait = known.isAnyExpected() ? GracePeriod.USUAL.nanos() : ServingTime.STEADY;
     } else {
       // A framework's application without a port may be a tool that is about to end.
       wait = known.listener() == null ? ServingTime.STEADY : 0;
     }
     return served >= wait
-        && (served >= Precedence.MAX_START_TIME || !known.isStartingAbove(platform));
+        && (served >= GracePeriod.WHILE_STARTING.nanos() || !known.isStartingAbove(platform));
   }
 
   /**
@@ -164,9 +165,10 @@ public final class InheritedStart {
     return false;
   }
 
+  /** Returns the products of short profiles, ordered by id, so that they start in a fixed order. */
   private List<Server> products() {
     var products = new ArrayList<Server>(1);
-    for (var server : servers.values()) {
+    for (var server : new TreeMap<>(servers).values()) {
       if (profiles.isShort(server.profile())) {
         products.add(server);
       }

@@ -139,6 +139,11 @@ public final class Profiles {
     return operators.keySet();
   }
 
+  /** Returns whether the operator or the vendor has given the agent this profile. */
+  boolean isGiven(String id, List<String> brandedFor) {
+    return brandedFor.contains(id) || customIds().contains(id);
+  }
+
   /** Returns {@link #customIds}, and those of {@code brandedFor} that the vendor has written. */
   public Set<String> ownIds(List<String> brandedFor) {
     if (brandedFor.isEmpty()) {

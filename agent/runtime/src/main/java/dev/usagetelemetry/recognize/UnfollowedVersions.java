@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnfollowedVersions {
 
-  private final Precedence precedence;
+  private final Owners owners;
   private final Profiles profiles;
   private final Map<String, Server> servers;
   private final JvmClasses jvm;
 
   public UnfollowedVersions(
-      Precedence precedence, Profiles profiles, Map<String, Server> servers, JvmClasses jvm) {
-    this.precedence = precedence;
+      Owners owners, Profiles profiles, Map<String, Server> servers, JvmClasses jvm) {
+    this.owners = owners;
     this.profiles = profiles;
     this.servers = servers;
     this.jvm = jvm;
@@ -43,7 +43,7 @@ public final class UnfollowedVersions {
         var starts =
             new StartMethods(
                 profiles.index().startsOf(product.id()), servers.get(product.id()), jvm);
-        if (starts.areMissing(rank == Rank.UNKNOWN, precedence.mainClass())) {
+        if (starts.areMissing(rank == Rank.UNKNOWN, owners.mainClass())) {
           products.add(product.product());
         }
       }
@@ -57,7 +57,7 @@ public final class UnfollowedVersions {
    */
   private List<ProfileHeader> withoutStartHook() throws IOException {
     var products = new ArrayList<ProfileHeader>(0);
-    var mainClass = precedence.mainClass();
+    var mainClass = owners.mainClass();
     for (var product : profiles.known()) {
       var server = servers.get(product.id());
       if (reportsAsItself(product)

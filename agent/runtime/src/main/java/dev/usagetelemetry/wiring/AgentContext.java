@@ -9,7 +9,8 @@ import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.InheritedStart;
-import dev.usagetelemetry.recognize.Precedence;
+import dev.usagetelemetry.recognize.Owners;
+import dev.usagetelemetry.recognize.ServerChoice;
 import dev.usagetelemetry.recognize.Profiles;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.UnfollowedVersions;
@@ -118,8 +119,12 @@ public final class AgentContext {
     return inheritedStart;
   }
 
-  public Precedence precedence() {
-    return new Precedence(profiles, servers, settings, process, inheritedStart);
+  public ServerChoice choice() {
+    return new ServerChoice(profiles, servers, settings, process);
+  }
+
+  Owners owners() {
+    return new Owners(profiles, process);
   }
 
   /**
@@ -128,7 +133,7 @@ public final class AgentContext {
    */
   public UnfollowedVersions unfollowed() {
     return new UnfollowedVersions(
-        precedence(), profiles, servers, new InstrumentedClasses(instrumentation));
+        owners(), profiles, servers, new InstrumentedClasses(instrumentation));
   }
 
   synchronized ConsentState consent() {

@@ -65,7 +65,7 @@ final class ProductsInJvm implements Products {
     var server = context.servers().get(reporting.id());
     try {
       for (var owner :
-          server == null ? List.<ProfileHeader>of() : context.precedence().owners(server)) {
+          server == null ? List.<ProfileHeader>of() : context.owners().of(server)) {
         ids.add(owner.id());
       }
     } catch (IOException unreadableJar) {

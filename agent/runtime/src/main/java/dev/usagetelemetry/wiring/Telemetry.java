@@ -14,6 +14,7 @@ import dev.usagetelemetry.model.LogDeclaration;
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.recognize.ChoiceWaiter;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.Starters;
 import dev.usagetelemetry.schedule.CycleListener;
@@ -102,17 +103,19 @@ public final class Telemetry implements Runnable {
   }
 
   private Server choose() throws IOException {
-    var precedence = context.precedence();
-    var ticker = new Ticker();
-    var isOverdue = !precedence.awaitStart(ticker);
+    var choice = context.choice();
+    var waiter =
+        new ChoiceWaiter(
+            choice, context.profiles(), context.servers(), context.inheritedStart(), new Ticker());
+    var isOverdue = !waiter.awaitStart();
     if (isOverdue) {
-      var ofTheVendor = precedence.brandedAndSeen();
+      var ofTheVendor = choice.loadedProductOfVendor();
       if (ofTheVendor.isPresent()) {
         LogLine.START_NOT_SEEN.with(ofTheVendor.get()).print();
       }
       printUnfollowed(null);
     }
-    var chosen = precedence.choose(ticker);
+    var chosen = waiter.awaitChoice();
     if (!isOverdue) {
       printUnfollowed(context.profiles().header(chosen.profile()));
     }

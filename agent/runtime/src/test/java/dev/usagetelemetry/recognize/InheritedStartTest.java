@@ -235,9 +235,10 @@ class InheritedStartTest {
 
   private String chosen() throws Exception {
     var settings = Settings.read(null, process, Map.of());
-    var precedence = new Precedence(profiles, servers, settings, process, inherited);
-    precedence.awaitStart(ticker);
-    return precedence.choose(ticker).profile();
+    var choice = new ServerChoice(profiles, servers, settings, process);
+    var waiter = new ChoiceWaiter(choice, profiles, servers, inherited, ticker);
+    waiter.awaitStart();
+    return waiter.awaitChoice().profile();
   }
 
   private void fire(String id, String method) {

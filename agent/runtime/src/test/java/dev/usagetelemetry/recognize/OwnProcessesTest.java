@@ -84,13 +84,12 @@ class OwnProcessesTest {
 
   private @Nullable String reporting() throws Exception {
     var server =
-        new Precedence(
+        new ServerChoice(
                 Profiles.read(List.of()),
                 servers,
                 Settings.read(null, process, Map.of()),
-                process,
-                null)
-            .highestKnown();
+                process)
+            .bestKnown();
     return server == null ? null : server.profile();
   }
 }

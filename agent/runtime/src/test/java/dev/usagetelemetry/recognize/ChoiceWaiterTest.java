@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PrecedenceTest {
+class ChoiceWaiterTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -353,11 +353,12 @@ class PrecedenceTest {
     var profiles =
         Profiles.read(
             List.of(new File(folder.toString())), NamedServer.of(settings), Optional.empty());
-    var precedence = new Precedence(profiles, servers, settings, new FakeProcess(), null);
-    if (!precedence.awaitStart(ticker)) {
-      told.add(precedence.brandedAndSeen().orElse("something serves"));
+    var choice = new ServerChoice(profiles, servers, settings, new FakeProcess());
+    var waiter = new ChoiceWaiter(choice, profiles, servers, null, ticker);
+    if (!waiter.awaitStart()) {
+      told.add(choice.loadedProductOfVendor().orElse("something serves"));
     }
-    return precedence.choose(ticker).profile();
+    return waiter.awaitChoice().profile();
   }
 
   private static Settings named() throws BadSetting {
