@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.expression.Readings;
-import dev.usagetelemetry.report.Reporter;
+import dev.usagetelemetry.report.MessageAssembler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +21,8 @@ class ClassVersionTest {
   private static final int MAJOR_VERSION_MINUS_RELEASE = 44;
 
   @ParameterizedTest
-  @ValueSource(classes = {Readings.class, Reporter.class, Consent.class, JsonGenerator.class})
+  @ValueSource(
+      classes = {Readings.class, MessageAssembler.class, Consent.class, JsonGenerator.class})
   void the_tested_classes_are_those_that_the_build_means(Class<?> type) throws IOException {
     var major = ByteBuffer.wrap(CopyingLoader.classFile(type)).getShort(OFFSET_OF_MAJOR_VERSION);
 

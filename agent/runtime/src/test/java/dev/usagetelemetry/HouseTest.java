@@ -230,7 +230,7 @@ class HouseTest {
   void only_the_gate_and_the_reporter_read_a_server() {
     noClasses()
         .that(resideInAnyPackage(ROOT + "machine..", ROOT + "report.."))
-        .and(not(nameMatching(".*\\.report\\.(Gate|Reporter)(\\$.*)?")))
+        .and(not(nameMatching(".*\\.report\\.(Gate|MessageAssembler)(\\$.*)?")))
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(

@@ -5,11 +5,11 @@ import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import dev.usagetelemetry.report.MessageJson;
-import dev.usagetelemetry.report.Reporter.Occasion;
 import dev.usagetelemetry.wiring.AgentContext;
 import dev.usagetelemetry.wiring.InstrumentedClasses;
-import dev.usagetelemetry.wiring.Reporting;
+import dev.usagetelemetry.wiring.ServerMessageSender;
 import dev.usagetelemetry.wiring.Telemetry;
 import dev.usagetelemetry.wiring.TelemetryStatus;
 import java.io.IOException;
@@ -119,7 +119,9 @@ public final class Answers {
     answer.writeStringProperty("profile", profile.id());
     if (!question.equals("status")) {
       preview(
-          status == null ? new Reporting(context, server, profile.header()) : status.reporting(),
+          status == null
+              ? new ServerMessageSender(context, server, profile.header())
+              : status.sender(),
           answer);
     }
     if (question.equals("explain")) {
@@ -129,7 +131,7 @@ public final class Answers {
     }
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
-      deprecated(status.reporting(), answer);
+      deprecated(status.sender(), answer);
       notices(status, answer);
     }
     if (question.equals("explain")) {
@@ -154,12 +156,12 @@ public final class Answers {
     return server.hasEverStarted() ? AgentState.WAITING : AgentState.SEEN;
   }
 
-  private void preview(Reporting reporting, JsonGenerator answer) throws IOException {
-    var reporter = reporting.reporter();
+  private void preview(ServerMessageSender sender, JsonGenerator answer) throws IOException {
+    var assembler = sender.assembler();
     collectGarbage();
     var begin = System.nanoTime();
-    var whole = reporter.report(Occasion.PREVIEW);
-    var consent = reporting.consent();
+    var whole = assembler.report(Occasion.PREVIEW);
+    var consent = sender.consent();
     var report = whole.sending(consent::covers, consent::coversToken);
     answer.writeName("message").writeRawValue(MessageJson.indented(report.message()));
     if (!report.withheld().isEmpty()) {
@@ -235,7 +237,7 @@ public final class Answers {
 
   private void consent(TelemetryStatus status, JsonGenerator answer) {
     var consent = status.currentConsent();
-    var nextReport = status.reporting().isSwitchedOff() ? "" : status.getNextReport();
+    var nextReport = status.sender().isSwitchedOff() ? "" : status.getNextReport();
     answer
         .writeStringProperty("consent", status.getConsent())
         .writeBooleanProperty(OPTED_OUT, status.hasOptedOut() || context.isOptedOutByCommand())
@@ -255,9 +257,9 @@ public final class Answers {
     }
   }
 
-  private static void deprecated(Reporting reporting, JsonGenerator answer) {
+  private static void deprecated(ServerMessageSender sender, JsonGenerator answer) {
     answer.writeArrayPropertyStart("deprecated");
-    for (var use : reporting.deprecatedInUse()) {
+    for (var use : sender.deprecatedInUse()) {
       answer.writeStartObject().writeStringProperty("feature", use.feature());
       if (!use.deprecation().removal().isEmpty()) {
         answer.writeStringProperty("removal", use.deprecation().removal());
@@ -271,7 +273,7 @@ public final class Answers {
     answer.writeObjectPropertyStart("notices").writeArrayPropertyStart("lines");
     status.getNotices().lines().forEach(answer::writeString);
     answer.writeEndArray().writeArrayPropertyStart("scope");
-    status.reporting().notices().scope().forEach(line -> answer.writeString(line.body()));
+    status.sender().notices().scope().forEach(line -> answer.writeString(line.body()));
     answer.writeEndArray();
     var advisories = status.getAdvisories();
     if (advisories != null) {

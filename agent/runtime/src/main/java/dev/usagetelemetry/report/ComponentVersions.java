@@ -30,9 +30,9 @@ final class ComponentVersions {
 
   private static final int MAX_VERSIONS = 4;
 
-  private final Map<String, List<Reporter.Embedded>> copies = new LinkedHashMap<>();
+  private final Map<String, List<MessageAssembler.Embedded>> copies = new LinkedHashMap<>();
 
-  ComponentVersions(List<Reporter.Embedded> others) {
+  ComponentVersions(List<MessageAssembler.Embedded> others) {
     for (var other : others) {
       copies.computeIfAbsent(keyOf(other.profile()), none -> new ArrayList<>()).add(other);
     }

@@ -4,9 +4,9 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
+import dev.usagetelemetry.report.MessageAssembler;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.report.Report;
-import dev.usagetelemetry.report.Reporter;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
@@ -45,20 +45,20 @@ final class Delivery {
   /**
    * Makes one attempt to send the payload.
    *
-   * @param reporter knows the exact versions against which advisories in the response are matched;
+   * @param assembler knows the exact versions against which advisories in the response are matched;
    *     if null, they are ignored
    */
-  Outcome send(Consent.Granted consent, Payload payload, @Nullable Reporter reporter) {
+  Outcome send(Consent.Granted consent, Payload payload, @Nullable MessageAssembler assembler) {
     var ready = transmission;
     if (ready == null) {
       ready = new Transmission(System::getenv, context.swallowed());
       transmission = ready;
     }
     var outcome = ready.send(consent, payload);
-    if (reporter != null
+    if (assembler != null
         && payload.asksForNotices()
         && outcome instanceof Outcome.Delivered delivered) {
-      notices().answered(delivered.notices(), reporter.version(), reporter.inside());
+      notices().answered(delivered.notices(), assembler.version(), assembler.inside());
     }
     return outcome;
   }

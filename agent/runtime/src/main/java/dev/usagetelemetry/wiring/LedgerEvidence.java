@@ -19,21 +19,21 @@ import java.util.function.Function;
 final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
 
   private final AgentContext context;
-  private final Reporting reporting;
+  private final ServerMessageSender sender;
   private final ProfileHeader header;
 
-  private LedgerEvidence(AgentContext context, Reporting reporting, ProfileHeader header) {
+  private LedgerEvidence(AgentContext context, ServerMessageSender sender, ProfileHeader header) {
     this.context = context;
-    this.reporting = reporting;
+    this.sender = sender;
     this.header = header;
   }
 
   static CycleListener recorder(
-      File file, AgentContext context, Reporting reporting, ProfileHeader header) {
+      File file, AgentContext context, ServerMessageSender sender, ProfileHeader header) {
     return new LedgerRecorder(
         new Ledger(file.toPath()),
         header.id(),
-        new LedgerEvidence(context, reporting, header),
+        new LedgerEvidence(context, sender, header),
         Clock.systemUTC());
   }
 
@@ -41,7 +41,7 @@ final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
   public Entry.Evidence apply(Consent consent) {
     return new Entry.Evidence(
         consent.describe(),
-        reporting.fields(),
+        sender.fields(),
         consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
         List.copyOf(context.consent().optOutVariables(header)));
   }

@@ -64,8 +64,7 @@ final class ProductsInJvm implements Products {
     var ids = new ArrayList<String>(1);
     var server = context.servers().get(reporting.id());
     try {
-      for (var owner :
-          server == null ? List.<ProfileHeader>of() : context.owners().of(server)) {
+      for (var owner : server == null ? List.<ProfileHeader>of() : context.owners().of(server)) {
         ids.add(owner.id());
       }
     } catch (IOException unreadableJar) {

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProfilesLogger implements LogRoute {
 
-  private final Reporting reporting;
+  private final ServerMessageSender sender;
   private final Expr path;
 
-  ProfilesLogger(Reporting reporting, Expr path) {
-    this.reporting = reporting;
+  ProfilesLogger(ServerMessageSender sender, Expr path) {
+    this.sender = sender;
     this.path = path;
   }
 
@@ -64,7 +64,7 @@ final class ProfilesLogger implements LogRoute {
    */
   private Readings readings() {
     try {
-      return reporting.readings();
+      return sender.readings();
     } catch (IOException unreadableJar) {
       throw new UncheckedIOException(unreadableJar);
     }

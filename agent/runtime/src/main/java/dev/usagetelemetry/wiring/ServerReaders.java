@@ -11,9 +11,9 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.CountedPlaces;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.Detail;
-import dev.usagetelemetry.report.Reporter;
-import dev.usagetelemetry.report.Reporter.Embedded;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler;
+import dev.usagetelemetry.report.MessageAssembler.Embedded;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Creates the {@link Reporter} and the {@link Readings} for one server and for the products
+ * Creates the {@link MessageAssembler} and the {@link Readings} for one server and for the products
  * embedded in it.
  */
 final class ServerReaders {
@@ -36,9 +36,9 @@ final class ServerReaders {
     this.classes = new InstrumentedClasses(context.instrumentation());
   }
 
-  Reporter newReporter(Detail detail) throws IOException {
+  MessageAssembler newAssembler(Detail detail) throws IOException {
     var profile = context.profiles().get(server.profile());
-    return new Reporter(
+    return new MessageAssembler(
         profile,
         occasion -> forReport(profile, occasion),
         this::embedded,

@@ -156,19 +156,19 @@ public final class Telemetry implements Runnable {
     var settings = context.settings();
     var identity =
         Identity.of(header, settings, header.isPlatform() && Starters.isStandalone(server));
-    var reporting = new Reporting(context, server, header);
-    var known = new TelemetryStatus(server, identity, reporting, Clock.systemUTC());
+    var sender = new ServerMessageSender(context, server, header);
+    var known = new TelemetryStatus(server, identity, sender, Clock.systemUTC());
     var loop =
         new TelemetryLoop(
             identity,
-            reporting,
+            sender,
             new Schedule(
                 settings.firstReport().orElse(Schedule.FIRST),
                 settings.interval().orElse(Schedule.INTERVAL),
                 jitter(settings.spread())),
-            log(header, server, reporting),
+            log(header, server, sender),
             ticker,
-            listeners(known, reporting, header),
+            listeners(known, sender, header),
             context.swallowed());
     known.setLoop(loop);
     status = known;
@@ -182,7 +182,7 @@ public final class Telemetry implements Runnable {
    * Creates the log, which tries the frameworks and loggers that the profile names, or all known
    * frameworks if it names none.
    */
-  private TelemetryLog log(ProfileHeader header, Server server, Reporting reporting) {
+  private TelemetryLog log(ProfileHeader header, Server server, ServerMessageSender sender) {
     // Open java.io, so that the agent can check whether System.err still leads to standard error.
     Modules.open(context.instrumentation(), PrintStream.class);
     var order = new ArrayList<LogRoute>();
@@ -190,7 +190,7 @@ public final class Telemetry implements Runnable {
       order.add(
           declaration instanceof LogDeclaration.Framework framework
               ? LogRoute.through(framework.name(), framework.relocatedPackage())
-              : new ProfilesLogger(reporting, ((LogDeclaration.Logger) declaration).path()));
+              : new ProfilesLogger(sender, ((LogDeclaration.Logger) declaration).path()));
     }
     var loader = server.captured().loader();
     var serverLog =
@@ -222,11 +222,11 @@ public final class Telemetry implements Runnable {
    * after it is recorded.
    */
   private List<CycleListener> listeners(
-      TelemetryStatus known, Reporting reporting, ProfileHeader header) {
+      TelemetryStatus known, ServerMessageSender sender, ProfileHeader header) {
     var listeners = new ArrayList<CycleListener>();
     var file = context.settings().ledger();
     if (file.isPresent()) {
-      listeners.add(LedgerEvidence.recorder(file.get(), context, reporting, header));
+      listeners.add(LedgerEvidence.recorder(file.get(), context, sender, header));
     }
     listeners.add(known);
     if (ModuleLayer.boot().findModule("java.management").isPresent()) {

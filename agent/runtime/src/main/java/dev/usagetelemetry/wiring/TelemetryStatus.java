@@ -29,7 +29,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   private final Server server;
   private final Identity identity;
-  private final Reporting reporting;
+  private final ServerMessageSender sender;
   private final Clock clock;
   private final AtomicLong sentBytes = new AtomicLong();
   private volatile @Nullable TelemetryLoop loop;
@@ -38,11 +38,11 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   private record LastMessage(Report report, String outcome, Instant at) {}
 
-  TelemetryStatus(Server server, Identity identity, Reporting reporting, Clock clock) {
+  TelemetryStatus(Server server, Identity identity, ServerMessageSender sender, Clock clock) {
 
     this.server = server;
     this.identity = identity;
-    this.reporting = reporting;
+    this.sender = sender;
     this.clock = clock;
   }
 
@@ -50,8 +50,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     return server;
   }
 
-  public Reporting reporting() {
-    return reporting;
+  public ServerMessageSender sender() {
+    return sender;
   }
 
   void setLoop(TelemetryLoop loop) {
@@ -65,8 +65,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
    */
   public Consent currentConsent() {
     var running = loop;
-    if (running == null || !(reporting.isOptedOutByCommand() || reporting.isSwitchedOff())) {
-      return reporting.consent();
+    if (running == null || !(sender.isOptedOutByCommand() || sender.isSwitchedOff())) {
+      return sender.consent();
     }
     running.requestConsentCheck();
     return running.consentAfterAttempt();
@@ -116,7 +116,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
    * because a source of opt-outs is unreadable.
    */
   public boolean hasOptedOut() {
-    return reporting.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
+    return sender.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
   }
 
   public String optOutVariable() {
@@ -130,18 +130,18 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getConsent() {
-    var decision = reporting.lastDecision();
+    var decision = sender.lastDecision();
     return decision == null ? "not decided yet" : decision.describe();
   }
 
   @Override
   public String getFields() {
-    return reporting.fields();
+    return sender.fields();
   }
 
   @Override
   public String getEndpoint() {
-    return reporting.lastDecision() instanceof Consent.Granted granted
+    return sender.lastDecision() instanceof Consent.Granted granted
         ? granted.endpoint().toString()
         : "";
   }
@@ -176,7 +176,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   @Override
   public String getNotices() {
     var text = new StringJoiner("\n");
-    for (var line : reporting.notices().lines()) {
+    for (var line : sender.notices().lines()) {
       text.add(line.body());
     }
     return text.toString();
@@ -184,7 +184,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public @Nullable Integer getAdvisories() {
-    var exposure = reporting.notices().exposure();
+    var exposure = sender.notices().exposure();
     return exposure == Exposure.NoFinding.NOT_CHECKED
         ? null
         : Integer.valueOf(exposure.advisories().size());
@@ -192,18 +192,18 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getSeverity() {
-    var advisories = reporting.notices().exposure().advisories();
+    var advisories = sender.notices().exposure().advisories();
     return advisories.isEmpty() ? "" : advisories.get(0).severity().word();
   }
 
   @Override
   public String getNewerVersion() {
-    return Objects.toString(reporting.notices().standing().newer(), "");
+    return Objects.toString(sender.notices().standing().newer(), "");
   }
 
   @Override
   public String getSupportEnds() {
-    return reporting.notices().standing().support() instanceof Support.Ends ends
+    return sender.notices().standing().support() instanceof Support.Ends ends
         ? ends.day().toString()
         : "";
   }

@@ -85,10 +85,7 @@ class OwnProcessesTest {
   private @Nullable String reporting() throws Exception {
     var server =
         new ServerChoice(
-                Profiles.read(List.of()),
-                servers,
-                Settings.read(null, process, Map.of()),
-                process)
+                Profiles.read(List.of()), servers, Settings.read(null, process, Map.of()), process)
             .bestKnown();
     return server == null ? null : server.profile();
   }

@@ -101,8 +101,8 @@ class AskedFactsTest {
   }
 
   private String message(Profile profile, Precision precision) {
-    var reporter =
-        new Reporter(
+    var assembler =
+        new MessageAssembler(
             profile,
             occasion -> OneServer.readings(profile, this),
             occasion -> List.of(),
@@ -110,6 +110,6 @@ class AskedFactsTest {
             Clock.systemUTC(),
             new Detail(precision, Ids.PERIOD, "", false),
             SwallowedErrors.discarding());
-    return MessageJson.compact(reporter.report(Reporter.Occasion.MESSAGE).message());
+    return MessageJson.compact(assembler.report(MessageAssembler.Occasion.MESSAGE).message());
   }
 }

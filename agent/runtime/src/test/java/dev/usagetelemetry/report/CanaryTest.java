@@ -7,7 +7,7 @@ import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,8 +100,8 @@ class CanaryTest {
       var server = new Node(this, 3);
       System.setProperty(PROPERTY, canary());
       var profile = profile();
-      var reporter = reporter(profile, server);
-      var report = reporter.report(run % 10 == 0 ? Occasion.PREVIEW : Occasion.MESSAGE);
+      var assembler = assembler(profile, server);
+      var report = assembler.report(run % 10 == 0 ? Occasion.PREVIEW : Occasion.MESSAGE);
       values += report.message().parts().size();
       var output = MessageJson.compact(report.message()) + report.leftOut() + report.absent();
       assertThat(canariesIn(output)).as("%s", profile).isEmpty();
@@ -132,8 +132,8 @@ class CanaryTest {
     return canary.toString();
   }
 
-  private static Reporter reporter(Profile profile, Node server) {
-    return new Reporter(
+  private static MessageAssembler assembler(Profile profile, Node server) {
+    return new MessageAssembler(
         profile,
         occasion -> OneServer.readings(profile, server),
         occasion -> List.of(),

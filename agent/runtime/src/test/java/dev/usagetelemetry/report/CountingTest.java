@@ -14,7 +14,7 @@ import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -160,7 +160,7 @@ class CountingTest {
   void what_this_version_cannot_count_is_absent_and_not_zero() {
     isInThisVersion = false;
     assertThat(report(Occasion.MESSAGE)).doesNotContain("deliveries", "protocols", "mostOpen");
-    assertThat(reporter().report(Occasion.PREVIEW).absent())
+    assertThat(assembler().report(Occasion.PREVIEW).absent())
         .containsEntry("protocols", "this version does not have what connects counts");
   }
 
@@ -235,13 +235,13 @@ class CountingTest {
 
   /** Without what changes from one report to the next. */
   private String report(Occasion occasion) {
-    var message = reporter().report(occasion).message();
+    var message = assembler().report(occasion).message();
     return MessageJson.compact(
         message.with((key, part) -> key.startsWith("environment") ? null : part));
   }
 
-  private Reporter reporter() {
-    return new Reporter(
+  private MessageAssembler assembler() {
+    return new MessageAssembler(
         profile,
         this::readings,
         occasion -> List.of(),

@@ -7,7 +7,7 @@ import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +43,13 @@ class DeprecatedUseTest {
   @ParameterizedTest
   @EnumSource(Precision.class)
   void names_each_feature_in_the_first_message_that_finds_it_in_use(Precision precision) {
-    var reporter = reporter(OneServer.profile(MESSAGE), precision);
-    assertThat(news(reporter)).isEmpty();
+    var assembler = assembler(OneServer.profile(MESSAGE), precision);
+    assertThat(news(assembler)).isEmpty();
 
     server.xml = true;
     server.jobs = List.of("Cron");
-    assertThat(reporter.report(Occasion.PREVIEW).deprecated()).isEmpty();
-    assertThat(news(reporter))
+    assertThat(assembler.report(Occasion.PREVIEW).deprecated()).isEmpty();
+    assertThat(news(assembler))
         .containsExactly(
             "configuration.xml (Reads XML). To be removed in 5.0. Use ${json}.",
             "oldJobs.",
@@ -58,24 +58,24 @@ class DeprecatedUseTest {
     server.xml = false;
     server.mode = "Fast";
     server.jobs = List.of("Cron", "At");
-    assertThat(news(reporter))
+    assertThat(news(assembler))
         .containsExactly("configuration.mode.Fast. To be removed in 6.", "jobs.At.");
-    assertThat(news(reporter)).isEmpty();
-    assertThat(reporter.deprecatedInUse()).hasSize(5);
+    assertThat(news(assembler)).isEmpty();
+    assertThat(assembler.deprecatedInUse()).hasSize(5);
   }
 
   @Test
   void a_look_between_messages_names_a_feature_in_place_of_the_next_message() {
-    var reporter = reporter(OneServer.profile(MESSAGE), Precision.EXACT);
-    assertThat(reporter.newlyDeprecated()).isEmpty();
+    var assembler = assembler(OneServer.profile(MESSAGE), Precision.EXACT);
+    assertThat(assembler.newlyDeprecated()).isEmpty();
 
     server.mode = "Fast";
 
-    assertThat(reporter.newlyDeprecated())
+    assertThat(assembler.newlyDeprecated())
         .extracting(DeprecatedUse::feature)
         .containsExactly("configuration.mode.Fast");
-    assertThat(reporter.newlyDeprecated()).isEmpty();
-    assertThat(news(reporter)).isEmpty();
+    assertThat(assembler.newlyDeprecated()).isEmpty();
+    assertThat(news(assembler)).isEmpty();
   }
 
   @Test
@@ -89,15 +89,15 @@ class DeprecatedUseTest {
   }
 
   private Map<String, MessagePart> message(String parts) {
-    var report = reporter(OneServer.profile(parts), Precision.EXACT).report(Occasion.MESSAGE);
+    var report = assembler(OneServer.profile(parts), Precision.EXACT).report(Occasion.MESSAGE);
     return report
         .sending(key -> !key.startsWith("environment"), (key, token) -> true)
         .message()
         .parts();
   }
 
-  private static List<String> news(Reporter reporter) {
-    return reporter
+  private static List<String> news(MessageAssembler assembler) {
+    return assembler
         .report(Occasion.MESSAGE)
         .sending(key -> false, (key, token) -> false)
         .deprecated()
@@ -106,8 +106,8 @@ class DeprecatedUseTest {
         .toList();
   }
 
-  private Reporter reporter(Profile profile, Precision precision) {
-    return new Reporter(
+  private MessageAssembler assembler(Profile profile, Precision precision) {
+    return new MessageAssembler(
         profile,
         occasion -> OneServer.readings(profile, server),
         occasion -> List.of(),

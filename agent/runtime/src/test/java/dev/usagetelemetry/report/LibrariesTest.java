@@ -10,7 +10,7 @@ import dev.usagetelemetry.model.Library;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Profiles;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -123,24 +123,24 @@ class LibrariesTest {
             }
             """);
 
-    assertThat(json(reporter(profile, new Plugin("main", main), new Plugin("other", other))))
+    assertThat(json(assembler(profile, new Plugin("main", main), new Plugin("other", other))))
         .contains("{jsonVersion:" + sent + "}", "plugins:{Json:" + sent + "}");
   }
 
   @Test
   void only_a_list_that_was_read_says_that_a_library_does_not_run() {
-    var without = reporter(new Plugin("Mail", "1.2.3"));
-    var unread = reporter(new Plugin(null, null));
-    var with = reporter(new Plugin("Json", "2.0.1"), new Plugin("Mail", "1.2.3"));
+    var without = assembler(new Plugin("Mail", "1.2.3"));
+    var unread = assembler(new Plugin(null, null));
+    var with = assembler(new Plugin("Json", "2.0.1"), new Plugin("Mail", "1.2.3"));
 
     assertThat(running(without)).containsExactly("Engine 1.2.3", "Store (version unknown)");
     assertThat(running(unread)).contains("Json (version unknown)");
     assertThat(running(with)).containsExactly("Engine 2.0.1", "Store 1.2.3", "Json 2.0.1");
   }
 
-  private static List<String> running(Reporter reporter) {
-    var unused = reporter.report(Occasion.MESSAGE);
-    return reporter.inside().stream().map(RunningVersion::describe).toList();
+  private static List<String> running(MessageAssembler assembler) {
+    var unused = assembler.report(Occasion.MESSAGE);
+    return assembler.inside().stream().map(RunningVersion::describe).toList();
   }
 
   /** The name is the one that release 1.1.0 gave. */
@@ -160,20 +160,20 @@ class LibrariesTest {
   }
 
   private static String json(Plugin... plugins) {
-    return json(reporter(plugins));
+    return json(assembler(plugins));
   }
 
-  private static String json(Reporter reporter) {
-    var message = reporter.report(Occasion.MESSAGE).message();
+  private static String json(MessageAssembler assembler) {
+    var message = assembler.report(Occasion.MESSAGE).message();
     return MessageJson.compact(message).replace("\"", "");
   }
 
-  private static Reporter reporter(Plugin... plugins) {
-    return reporter(PROFILE, plugins);
+  private static MessageAssembler assembler(Plugin... plugins) {
+    return assembler(PROFILE, plugins);
   }
 
-  private static Reporter reporter(Profile profile, Plugin... plugins) {
-    return new Reporter(
+  private static MessageAssembler assembler(Profile profile, Plugin... plugins) {
+    return new MessageAssembler(
         profile,
         occasion -> OneServer.readings(profile, plugins),
         occasion -> List.of(),

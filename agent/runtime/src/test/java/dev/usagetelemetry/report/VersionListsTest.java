@@ -6,7 +6,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -86,7 +86,7 @@ class VersionListsTest {
 
   private static Report report(List<Thing> things, Precision precision) {
     var profile = OneServer.profile(MESSAGE);
-    return new Reporter(
+    return new MessageAssembler(
             profile,
             occasion -> OneServer.readings(profile, things),
             occasion -> List.of(),

@@ -27,7 +27,8 @@ class NoticesInAnAnswerTest {
     var chunks = new StringBuilder();
     NoticeResponse.TEXT
         .lines()
-        .forEach(line -> chunks.append(Integer.toHexString(line.length()) + "\r\n" + line + "\r\n"));
+        .forEach(
+            line -> chunks.append(Integer.toHexString(line.length()) + "\r\n" + line + "\r\n"));
     for (var answer :
         List.of(
             OK

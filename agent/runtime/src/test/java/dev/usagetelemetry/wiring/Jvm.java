@@ -74,7 +74,8 @@ final class Jvm {
   /** The disclosure for a decision. */
   static String disclosure(AgentContext agent, Consent consent, String profile) throws IOException {
     var identity = Identity.of(agent.profiles().header(profile), agent.settings());
-    var ids = new Reporting(agent, new Server(profile), agent.profiles().header(profile)).ids();
+    var ids =
+        new ServerMessageSender(agent, new Server(profile), agent.profiles().header(profile)).ids();
     return Disclosure.text(identity, ids, consent);
   }
 

@@ -244,13 +244,14 @@ class LateSettingsTest {
   @Test
   void the_name_of_the_fields_follows_a_restriction() throws Exception {
     var agent = jvm.agent();
-    var reporting = new Reporting(agent, new Server("kafka"), agent.profiles().header("kafka"));
-    var exact = reporting.fields();
+    var sender =
+        new ServerMessageSender(agent, new Server("kafka"), agent.profiles().header("kafka"));
+    var exact = sender.fields();
 
     set("privacy", "strict");
     consent(agent);
 
-    assertThat(reporting.fields()).isNotEqualTo(exact).isEqualTo(jvm.fields("kafka").name());
+    assertThat(sender.fields()).isNotEqualTo(exact).isEqualTo(jvm.fields("kafka").name());
   }
 
   @Test

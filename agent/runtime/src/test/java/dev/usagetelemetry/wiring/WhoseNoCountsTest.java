@@ -74,7 +74,7 @@ class WhoseNoCountsTest {
     "framework, false, tomcat,      'tomcat,grid', true"
   })
   void a_switch_stops_the_message_unless_a_maker_has_embedded_its_product(
-      String rank, boolean wholeJvm, String reporting, String brandedFor, boolean stops)
+      String rank, boolean wholeJvm, String sender, String brandedFor, boolean stops)
       throws Exception {
     if (brandedFor != null) {
       jvm.brand.put(Brand.PROFILES_OF_THE_BRAND, brandedFor);
@@ -82,17 +82,17 @@ class WhoseNoCountsTest {
     load(rank, wholeJvm);
     captureOptions();
     grid.started();
-    assertThat(agent.consentFor(header(reporting))).isInstanceOf(Consent.Granted.class);
-    assertThat(agent.consent().excludes(header("grid"), header(reporting))).isFalse();
+    assertThat(agent.consentFor(header(sender))).isInstanceOf(Consent.Granted.class);
+    assertThat(agent.consent().excludes(header("grid"), header(sender))).isFalse();
 
     options.quiet = true;
 
-    assertThat(agent.consentFor(header(reporting)).describe())
+    assertThat(agent.consentFor(header(sender)).describe())
         .isEqualTo(stops ? "opted out by grid.quiet" : "nobody has opted out");
-    assertThat(agent.consent().excludes(header("grid"), header(reporting))).isTrue();
+    assertThat(agent.consent().excludes(header("grid"), header(sender))).isTrue();
     options.quiet = false;
-    assertThat(agent.consentFor(header(reporting)) instanceof Consent.OptedOut).isEqualTo(stops);
-    assertThat(agent.consent().excludes(header("grid"), header(reporting))).isTrue();
+    assertThat(agent.consentFor(header(sender)) instanceof Consent.OptedOut).isEqualTo(stops);
+    assertThat(agent.consent().excludes(header("grid"), header(sender))).isTrue();
   }
 
   @Test
@@ -165,17 +165,17 @@ class WhoseNoCountsTest {
     load("framework", false);
     captureOptions();
     grid.started();
-    var reporting = new Reporting(agent, grid, header("grid"));
+    var sender = new ServerMessageSender(agent, grid, header("grid"));
     var identity = Identity.of(header("grid"), agent.settings());
-    var bean = new TelemetryStatus(grid, identity, reporting, Clock.systemUTC());
+    var bean = new TelemetryStatus(grid, identity, sender, Clock.systemUTC());
     assertThat(bean.getConsent()).isEqualTo("not decided yet");
-    reporting.consent();
+    sender.consent();
 
     options.quiet = true;
 
     assertThat(bean.getConsent()).isEqualTo("nobody has opted out");
     assertThat(bean.getEndpoint()).isEqualTo("https://telemetry.example.org/");
-    reporting.consent();
+    sender.consent();
     assertThat(bean.getConsent()).isEqualTo("opted out by grid.quiet");
     assertThat(bean.getEndpoint()).isEmpty();
   }

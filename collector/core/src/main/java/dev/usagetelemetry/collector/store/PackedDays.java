@@ -119,7 +119,8 @@ public final class PackedDays {
     for (var alike : byLayout.values()) {
       var columns = new ArrayList<String>();
       StoredColumn.in(connection, alike.get(0))
-          .forEach((column, name) -> columns.add(DuckDb.quoteIdentifier(name) + " AS " + alias(column)));
+          .forEach(
+              (column, name) -> columns.add(DuckDb.quoteIdentifier(name) + " AS " + alias(column)));
       selects.add(
           FILES_OF_LAYOUT
               .with("storedColumns", String.join(", ", columns))
@@ -193,8 +194,7 @@ public final class PackedDays {
               first.isListed()
                   ? UNLESS_NONE.with("value", value).with("none", Columns.none(first.kind())).sql()
                   : value;
-          case MAP, VERSION_TALLY ->
-              UNLESS_EMPTY.with("map", value).sql();
+          case MAP, VERSION_TALLY -> UNLESS_EMPTY.with("map", value).sql();
           case FLAG, ID, TIME_SPAN -> value;
         };
     return only(
@@ -206,7 +206,11 @@ public final class PackedDays {
   private String only(Predicate<Era> isWanted, String value, String otherwise) {
     return value.equals(otherwise) || history.eras().stream().allMatch(isWanted)
         ? value
-        : BY_ERA.with("isWantedEra", Eras.among(product, ERA, isWanted)).with("value", value).with("otherwise", otherwise).sql();
+        : BY_ERA
+            .with("isWantedEra", Eras.among(product, ERA, isWanted))
+            .with("value", value)
+            .with("otherwise", otherwise)
+            .sql();
   }
 
   public static String typeOf(SchemaField field) {

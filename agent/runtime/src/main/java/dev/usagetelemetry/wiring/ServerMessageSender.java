@@ -9,8 +9,8 @@ import dev.usagetelemetry.notice.NoticeBoard;
 import dev.usagetelemetry.recognize.ExpectedConfiguration;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
+import dev.usagetelemetry.report.MessageAssembler;
 import dev.usagetelemetry.report.Report;
-import dev.usagetelemetry.report.Reporter;
 import dev.usagetelemetry.schedule.MessageSender;
 import dev.usagetelemetry.transmit.Outcome;
 import dev.usagetelemetry.transmit.Payload;
@@ -24,30 +24,30 @@ import org.jspecify.annotations.Nullable;
  * Creates and sends the messages of one server. It reads the full profile and loads the classes for
  * reading and sending on first use, to keep that work out of the server's start.
  */
-public final class Reporting implements MessageSender {
+public final class ServerMessageSender implements MessageSender {
 
   private final AgentContext context;
   private final Server server;
   private final ProfileHeader header;
 
   private volatile @Nullable Consent lastDecision;
-  private volatile @Nullable Reports reports;
+  private volatile @Nullable MessageSource source;
   private @Nullable Delivery delivery;
   private @Nullable ExpectedConfiguration expected;
 
-  public Reporting(AgentContext context, Server server, ProfileHeader header) {
+  public ServerMessageSender(AgentContext context, Server server, ProfileHeader header) {
     this.context = context;
     this.server = server;
     this.header = header;
   }
 
-  public Reporter reporter() throws IOException {
-    return reports().reporter();
+  public MessageAssembler assembler() throws IOException {
+    return source().assembler();
   }
 
   @Override
   public boolean isLastReportTooDetailed() {
-    return reports().isLastTooDetailed();
+    return source().isLastTooDetailed();
   }
 
   @Override
@@ -106,7 +106,7 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Optional<String> keyRefusal() throws IOException {
-    return ids() == Ids.PERIOD ? reports().keyRefusal() : Optional.empty();
+    return ids() == Ids.PERIOD ? source().keyRefusal() : Optional.empty();
   }
 
   @Override
@@ -121,26 +121,26 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Report report() throws IOException {
-    return reports().next();
+    return source().next();
   }
 
   @Override
   public boolean mayFindDeprecated() {
-    var ready = reports;
+    var ready = source;
     return ready == null || ready.mayFindDeprecated();
   }
 
   @Override
   public List<DeprecatedUse> newlyDeprecated() throws IOException {
-    return lastDecision instanceof Consent.Over ? List.of() : reporter().newlyDeprecated();
+    return lastDecision instanceof Consent.Over ? List.of() : assembler().newlyDeprecated();
   }
 
   public List<DeprecatedUse> deprecatedInUse() {
-    return reports().deprecatedInUse();
+    return source().deprecatedInUse();
   }
 
   String fields() {
-    return reports().fields();
+    return source().fields();
   }
 
   Readings readings() throws IOException {
@@ -154,7 +154,7 @@ public final class Reporting implements MessageSender {
 
   @Override
   public Outcome send(Consent.Granted consent, Payload payload) {
-    return delivery().send(consent, payload, reports().lastReporter());
+    return delivery().send(consent, payload, source().lastAssembler());
   }
 
   @Override
@@ -166,11 +166,11 @@ public final class Reporting implements MessageSender {
     return delivery().notices();
   }
 
-  private synchronized Reports reports() {
-    var ready = reports;
+  private synchronized MessageSource source() {
+    var ready = source;
     if (ready == null) {
-      ready = new Reports(context, server);
-      reports = ready;
+      ready = new MessageSource(context, server);
+      source = ready;
     }
     return ready;
   }

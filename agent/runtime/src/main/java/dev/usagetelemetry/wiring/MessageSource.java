@@ -6,8 +6,8 @@ import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Detail;
+import dev.usagetelemetry.report.MessageAssembler;
 import dev.usagetelemetry.report.Report;
-import dev.usagetelemetry.report.Reporter;
 import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the messages of one server, each with the detail that the settings allow at that time. It
  * is separate so that a server's start does not load it.
  */
-final class Reports {
+final class MessageSource {
 
   private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
@@ -27,8 +27,8 @@ final class Reports {
   private final Server server;
   private final SwitchReader keyReader;
 
-  private volatile @Nullable Reporter reporter;
-  private @Nullable Detail detailOfReporter;
+  private volatile @Nullable MessageAssembler assembler;
+  private @Nullable Detail detailOfAssembler;
   private @Nullable Detail detailOfLastReport;
   private volatile @Nullable NamedFields fields;
 
@@ -39,32 +39,32 @@ final class Reports {
 
   private record NamedFields(Detail detail, String name) {}
 
-  Reports(AgentContext context, Server server) {
+  MessageSource(AgentContext context, Server server) {
     this.context = context;
     this.server = server;
     this.keyReader = new SwitchReader(KEY_TIMEOUT, context.swallowed());
   }
 
   /**
-   * Returns the reporter, a new one if the settings for the messages' detail have changed. It reads
-   * the profiles under a lock, so the MBean's getters must not call it.
+   * Returns the assembler, a new one if the settings for the messages' detail have changed. It
+   * reads the profiles under a lock, so the MBean's getters must not call it.
    */
-  synchronized Reporter reporter() throws IOException {
-    var ready = reporter;
+  synchronized MessageAssembler assembler() throws IOException {
+    var ready = assembler;
     var detail = detail();
-    if (ready == null || !detail.equals(detailOfReporter)) {
+    if (ready == null || !detail.equals(detailOfAssembler)) {
       var readers = new ServerReaders(context, server);
-      ready = readers.newReporter(detail);
+      ready = readers.newAssembler(detail);
       mayHaveMarks = readers.haveDeprecatedFields();
-      reporter = ready;
-      detailOfReporter = detail;
+      assembler = ready;
+      detailOfAssembler = detail;
     }
     return ready;
   }
 
-  /** Returns the reporter that was created last, or null if there is none yet. Never blocks. */
-  @Nullable Reporter lastReporter() {
-    return reporter;
+  /** Returns the assembler that was created last, or null if there is none yet. Never blocks. */
+  @Nullable MessageAssembler lastAssembler() {
+    return assembler;
   }
 
   private Detail detail() {
@@ -78,8 +78,8 @@ final class Reports {
 
   Report next() throws IOException {
     detailOfLastReport = detail();
-    return reporter()
-        .report(Reporter.Occasion.MESSAGE)
+    return assembler()
+        .report(MessageAssembler.Occasion.MESSAGE)
         .alsoLeavingOut(new HookStates(server).missingCaptures());
   }
 
@@ -114,7 +114,7 @@ final class Reports {
   }
 
   List<DeprecatedUse> deprecatedInUse() {
-    var ready = reporter;
+    var ready = assembler;
     return ready == null ? List.of() : ready.deprecatedInUse();
   }
 

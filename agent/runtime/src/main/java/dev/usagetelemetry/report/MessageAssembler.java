@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the messages of one server from its current state. Each top-level part of a message has
  * its own timeout, so that a part that hangs does not lose the others.
  */
-public final class Reporter {
+public final class MessageAssembler {
 
   static final Duration PART_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10);
@@ -76,14 +76,14 @@ public final class Reporter {
   private volatile List<RunningVersion> inside = List.of();
 
   /**
-   * Creates a reporter for one server.
+   * Creates an assembler for one server.
    *
    * @param newReadings returns a fresh reader of the server's objects for each report
    * @param embedded returns the other products in this JVM
    * @param uptimeNanos the server's uptime; negative if unknown
    * @param clock determines when the hashed ids change
    */
-  public Reporter(
+  public MessageAssembler(
       Profile profile,
       Function<Occasion, Readings> newReadings,
       Function<Occasion, List<Embedded>> embedded,
@@ -233,7 +233,7 @@ public final class Reporter {
   }
 
   /**
-   * Returns the deprecated features in use that no earlier check or message of this reporter has
+   * Returns the deprecated features in use that no earlier check or message of this assembler has
    * found. Reads only the fields with a deprecation.
    */
   public List<DeprecatedUse> newlyDeprecated() {

@@ -8,8 +8,8 @@ import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.profile.ProfileReader;
-import dev.usagetelemetry.report.Reporter.Embedded;
-import dev.usagetelemetry.report.Reporter.Occasion;
+import dev.usagetelemetry.report.MessageAssembler.Embedded;
+import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReporterTest {
+class MessageAssemblerTest {
 
   private static final Clock CLOCK = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
 
@@ -70,7 +70,7 @@ class ReporterTest {
 
   @Test
   void leaves_out_only_the_fields_that_fail_and_says_why() throws Exception {
-    var report = reporter(new Server(null), MESSAGE).report(Occasion.MESSAGE);
+    var report = assembler(new Server(null), MESSAGE).report(Occasion.MESSAGE);
     assertThat(report.leftOut())
         .containsOnly(
             Map.entry("named", "was text that is not a version"),
@@ -99,7 +99,7 @@ class ReporterTest {
         }
         """;
 
-    var report = reporter(new Server("prod"), message).report(Occasion.PREVIEW);
+    var report = assembler(new Server("prod"), message).report(Occasion.PREVIEW);
 
     assertThat(report.absent())
         .containsOnlyKeys(
@@ -119,9 +119,9 @@ class ReporterTest {
 
   @Test
   void a_preview_names_the_key_only_until_the_key_has_a_value() throws Exception {
-    var forming = reporter(new Server(null), MESSAGE).report(Occasion.PREVIEW);
+    var forming = assembler(new Server(null), MESSAGE).report(Occasion.PREVIEW);
     var formed =
-        reporter(new Server("cd267c30-8321-46b8-aeae-75b6d63e210e"), MESSAGE)
+        assembler(new Server("cd267c30-8321-46b8-aeae-75b6d63e210e"), MESSAGE)
             .report(Occasion.PREVIEW);
 
     assertThat(forming.absent().get("pseudonymKey")).contains("no value", "only for this process");
@@ -132,8 +132,8 @@ class ReporterTest {
   void a_uuid_from_a_name_is_no_key() throws Exception {
     var key = UUID.nameUUIDFromBytes(new byte[] {1}).toString();
 
-    assertThat(nodeId(reporter(new Server(key), MESSAGE)))
-        .isNotEqualTo(nodeId(reporter(new Server(key), MESSAGE)));
+    assertThat(nodeId(assembler(new Server(key), MESSAGE)))
+        .isNotEqualTo(nodeId(assembler(new Server(key), MESSAGE)));
   }
 
   /** Endpoints accept 64 KiB. All nodes name the same members, so that they can be compared. */
@@ -147,38 +147,38 @@ class ReporterTest {
           "state": { "it is java.lang.Integer": "Alive" }
         }
         """;
-    var report = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(Occasion.MESSAGE);
+    var report = assembler(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(Occasion.MESSAGE);
     var members = (MessagePart.Members) report.message().parts().get("gossip");
     assertThat(requireNonNull(members).states()).hasSize(1000);
     assertThat(report.leftOut())
         .containsOnly(Map.entry("gossip", "1800 of 2800 members: a message has at most 1000"));
     assertThat(MessageJson.compact(report.message()).length()).isLessThan(64 * 1024);
-    var another = reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(Occasion.MESSAGE);
+    var another = assembler(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), gossip).report(Occasion.MESSAGE);
     assertThat(another.message().parts().get("gossip")).isEqualTo(members);
   }
 
   @Test
   void a_public_cluster_id_is_no_key() throws Exception {
-    var one = nodeId(reporter(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE));
-    assertThat(nodeId(reporter(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE))).isNotEqualTo(one);
+    var one = nodeId(assembler(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE));
+    assertThat(nodeId(assembler(new Server("5L6g3nShT-eMCtK--X86sw"), MESSAGE))).isNotEqualTo(one);
     assertThat(String.valueOf(one)).contains("-8efe-befe-");
   }
 
   @Test
   void only_nodes_of_the_same_cluster_share_pseudonyms() throws Exception {
-    var one = nodeId(reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), MESSAGE));
-    assertThat(nodeId(reporter(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), MESSAGE))).isEqualTo(one);
-    assertThat(nodeId(reporter(new Server("aNotherCluster-CtK--X86"), MESSAGE))).isNotEqualTo(one);
+    var one = nodeId(assembler(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), MESSAGE));
+    assertThat(nodeId(assembler(new Server("q7Zr0bVxTn2yKd8uWm4Hgw"), MESSAGE))).isEqualTo(one);
+    assertThat(nodeId(assembler(new Server("aNotherCluster-CtK--X86"), MESSAGE))).isNotEqualTo(one);
   }
 
   @Test
   void without_a_random_cluster_id_each_process_has_its_own_pseudonyms() throws Exception {
-    var reporter = reporter(new Server(null), MESSAGE);
-    assertThat(nodeId(reporter)).isEqualTo(nodeId(reporter));
-    assertThat(nodeId(reporter(new Server(null), MESSAGE))).isNotEqualTo(nodeId(reporter));
+    var assembler = assembler(new Server(null), MESSAGE);
+    assertThat(nodeId(assembler)).isEqualTo(nodeId(assembler));
+    assertThat(nodeId(assembler(new Server(null), MESSAGE))).isNotEqualTo(nodeId(assembler));
     // Short ids can be guessed, so they are not used as a key.
-    assertThat(nodeId(reporter(new Server("prod"), MESSAGE)))
-        .isNotEqualTo(nodeId(reporter(new Server("prod"), MESSAGE)));
+    assertThat(nodeId(assembler(new Server("prod"), MESSAGE)))
+        .isNotEqualTo(nodeId(assembler(new Server("prod"), MESSAGE)));
   }
 
   @Test
@@ -188,12 +188,12 @@ class ReporterTest {
             "a-container", "container", "\"version\": { \"version\": \"'1.2.3'\" }, \"jobs\": %s");
     var component =
         inside("a-pool", "component", "\"version\": { \"version\": \"'4.5'\" }, \"pools\": %s");
-    var reporter =
-        reporter(
+    var assembler =
+        assembler(
             new Server(null),
             "\"version\": { \"version\": \"'9.9.9'\" }, \"queues\": { \"count\": { \"count\": \"3\" } }",
             List.of(container, component));
-    var json = compact(reporter);
+    var json = compact(assembler);
     assertThat(json)
         .contains("\"version\":\"9.9.9\"")
         .contains("\"components\":{\"aContainer\":\"1.2.3\",\"aPool\":\"4.5\"}")
@@ -206,7 +206,7 @@ class ReporterTest {
     var web = inside("web", "container", "\"version\": { \"version\": \"server.product()\" }");
     var pool = inside("pool", "component", "\"version\": { \"version\": \"'4.5'\" }");
 
-    var report = reporter(new Server(null), "", List.of(web, pool)).report(Occasion.MESSAGE);
+    var report = assembler(new Server(null), "", List.of(web, pool)).report(Occasion.MESSAGE);
 
     assertThat(MessageJson.compact(report.message()))
         .contains("\"components\":{\"pool\":\"4.5\",\"web\":\"0.0.0\"}");
@@ -229,10 +229,10 @@ class ReporterTest {
           """)
   void each_version_of_a_component_is_reported_and_the_one_that_may_be_oldest_has_its_key(
       String versions, String section, int checked) throws Exception {
-    var reporter = reporter(new Server(null), "", copies("web", versions));
+    var assembler = assembler(new Server(null), "", copies("web", versions));
 
-    assertThat(compact(reporter).replace("\"", "")).contains("components:{" + section + "}");
-    assertThat(reporter.inside()).hasSize(checked);
+    assertThat(compact(assembler).replace("\"", "")).contains("components:{" + section + "}");
+    assertThat(assembler.inside()).hasSize(checked);
   }
 
   @Test
@@ -240,7 +240,7 @@ class ReporterTest {
       throws Exception {
     var id = "w".repeat(40);
 
-    assertThat(compact(reporter(new Server(null), "", copies(id, "1.0 2.0"))))
+    assertThat(compact(assembler(new Server(null), "", copies(id, "1.0 2.0"))))
         .contains("\"components\":{\"" + id + "\":\"0.0.0\"}");
   }
 
@@ -256,12 +256,12 @@ class ReporterTest {
   @Test
   void the_servers_section_overrides_a_components() throws Exception {
     var component = inside("a-pool", "component", "\"queues\": %s");
-    var reporter =
-        reporter(
+    var assembler =
+        assembler(
             new Server(null),
             "\"queues\": { \"count\": { \"count\": \"3\" } }",
             List.of(component));
-    assertThat(compact(reporter)).contains("\"queues\":{\"count\":3}").doesNotContain(":7}");
+    assertThat(compact(assembler)).contains("\"queues\":{\"count\":3}").doesNotContain(":7}");
   }
 
   /** Its only section has a count of 7. */
@@ -279,26 +279,26 @@ class ReporterTest {
     return new Embedded(profile, OneServer.readings(profile, profile), rank.equals("component"));
   }
 
-  private static String compact(Reporter reporter) {
-    return MessageJson.compact(reporter.report(Occasion.MESSAGE).message());
+  private static String compact(MessageAssembler assembler) {
+    return MessageJson.compact(assembler.report(Occasion.MESSAGE).message());
   }
 
-  private static @Nullable Value nodeId(Reporter reporter) {
+  private static @Nullable Value nodeId(MessageAssembler assembler) {
     var cluster =
-        (MessagePart.Section) reporter.report(Occasion.MESSAGE).message().parts().get("cluster");
+        (MessagePart.Section) assembler.report(Occasion.MESSAGE).message().parts().get("cluster");
     return cluster == null ? null : cluster.fields().get("nodeId");
   }
 
-  private static Reporter reporter(Server server, String message) throws Exception {
-    return reporter(server, message, List.of());
+  private static MessageAssembler assembler(Server server, String message) throws Exception {
+    return assembler(server, message, List.of());
   }
 
-  private static Reporter reporter(Server server, String message, List<Embedded> inside)
+  private static MessageAssembler assembler(Server server, String message, List<Embedded> inside)
       throws Exception {
     var profile =
         OneServer.profile(
             "\"pseudonymKey\": \"server.clusterId()\", \"message\": { %s }".formatted(message));
-    return new Reporter(
+    return new MessageAssembler(
         profile,
         occasion -> OneServer.readings(profile, server),
         occasion -> inside,
