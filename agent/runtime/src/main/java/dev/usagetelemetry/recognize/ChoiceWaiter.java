@@ -44,8 +44,9 @@ public final class ChoiceWaiter {
   }
 
   /**
-   * Waits until a server that may report has started, and returns true. Returns false if a start is
-   * expected but has not come a minute after this call, or up to half an hour while a thread is
+   * Waits until a server that may report has started, and returns true. Returns false if an
+   * expected start is overdue, so that the caller can log that before it goes on to {@link
+   * #awaitChoice}. A start is overdue after a minute, or after half an hour while a thread is
    * starting a server.
    */
   public boolean awaitStart() throws IOException {
@@ -69,8 +70,8 @@ public final class ChoiceWaiter {
 
   /**
    * Waits until the grace period of the best server is over, and returns that server. The period
-   * counts from the first start, so that the waits for a chain of embedded servers do not add up.
-   * Only the time that a guess has waited is not held against the next server.
+   * counts from the first start of a server that may report, so that the waits for a chain of
+   * embedded servers do not add up. It begins anew when a guess is replaced.
    */
   public Server awaitChoice() throws IOException {
     var waitingSince = Ticker.NEVER;

@@ -21,8 +21,9 @@ final class Ranking {
    * far if it outranks that server and is not outranked by it.
    *
    * <p>So a server that outranks all others wins in any order, and the first wins a tie. The order
-   * also decides a cycle, such as H2 over Micronaut over Tomcat over H2. In the order of the
-   * starts, that favors the outermost server, since parts start before what contains them.
+   * also decides a cycle, such as H2 over Micronaut over Tomcat by rank, and Tomcat over its part
+   * H2. In the order of the starts, that favors the outermost server, since parts start before what
+   * contains them.
    */
   @Nullable Server best(List<Server> inOrder) throws IOException {
     @Nullable Server best = null;
