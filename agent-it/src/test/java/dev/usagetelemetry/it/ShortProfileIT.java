@@ -184,6 +184,31 @@ class ShortProfileIT {
         .contains("uptime");
   }
 
+  @Test
+  void a_product_that_reloads_behind_an_open_port_is_obeyed_when_it_opts_out() throws Exception {
+    var program =
+        ClientSources.compile(
+            Built.jdk(), ".", "short/Reloading.java", directory.resolve("classes"));
+    Files.writeString(
+        directory.resolve("reloading.json"),
+        """
+        { "id": "reloading", "product": "Reloading", "message": {},
+          "capture": {
+            "engine": { "on": "construction of Engine()" },
+            "stop": { "on": "entry of Engine.stop()", "means": "stopping" },
+            "options": { "on": "construction of Options(..)", "keep": "first" } },
+          "optOut": { "if": "not options.statistics", "setting": "statistics" } }
+        """);
+    var settings = "profiles=reloading.json,first-report=1s,interval=1s,endpoint=" + vendor.url();
+    try (var server =
+        new JavaCommand(directory).agent(settings).main(program.toString(), "Reloading").start()) {
+      vendor.awaitAny();
+      server.say("reload");
+
+      server.awaitOnConsole("not sent, since you have opted out");
+    }
+  }
+
   private static String profileOfTheGuide() throws IOException {
     return FencedBlock.in(VendorsGuideIT.GUIDE).stream()
         .map(FencedBlock::text)

@@ -65,6 +65,11 @@ public final class CapturedObject {
     }
   }
 
+  /** Keeps an outdated object outdated at the next start, even if it came before the last one. */
+  void forgetOrder() {
+    cameBeforeStart = false;
+  }
+
   @Nullable Object object() {
     var alive = peek();
     if (alive != null) {

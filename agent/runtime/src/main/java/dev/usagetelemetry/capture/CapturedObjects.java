@@ -170,6 +170,18 @@ public final class CapturedObjects {
     }
   }
 
+  /**
+   * Records that a short profile's product starts again with its first captured object, since its
+   * platform or port has kept serving. It has had no chance to build its other objects before this
+   * start, so each of them may still be replaced.
+   */
+  public synchronized void recordStartByFirstObject() {
+    for (var kept : singles.values()) {
+      kept.forgetOrder();
+    }
+    recordStart(System.nanoTime());
+  }
+
   /** Marks all single objects as those of a stopped server. */
   synchronized void recordStop() {
     // After a start that has failed, every object came before the start.

@@ -231,6 +231,9 @@ final class SignalHandler implements SignalReceiver {
     var inherited = context.inheritedStart();
     if (inherited != null && inherited.note(hook, server)) {
       for (var product : inherited.follow()) {
+        if (product == server && product.isRunning()) {
+          product.captured().recordStartByFirstObject();
+        }
         updateRetention(product);
         requestConsentCheck();
       }
