@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
@@ -47,7 +46,9 @@ public final class ClassFileSearch {
       return false; // The JVM skips such a file too.
     }
     try (jar) {
-      for (var entry : Collections.list(jar.entries())) {
+      // One entry at a time, since a list of a large jar's entries could fill the host's heap.
+      for (var entries = jar.entries(); entries.hasMoreElements(); ) {
+        var entry = entries.nextElement();
         var name = entry.getName();
         if (isSought(name) || (isArchive(name) && isInNested(jar.getInputStream(entry), 1))) {
           return true;

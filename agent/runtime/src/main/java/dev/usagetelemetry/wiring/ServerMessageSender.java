@@ -116,7 +116,7 @@ public final class ServerMessageSender implements MessageSender {
           new ExpectedConfiguration(
               context.profiles(), context.servers(), context.inheritedStart());
     }
-    return expected.delays(server) && !(lastingConsent() instanceof Consent.OptedOut);
+    return !(lastingConsent() instanceof Consent.OptedOut) && expected.delays(server);
   }
 
   @Override
