@@ -48,8 +48,9 @@ public final class LoadedFacts {
   /** Returns a main attribute in the manifest of the jar or application that a class came from. */
   public @Nullable String manifest(Class<?> of, String key, JvmClasses jvm) {
     var known = remembered.get(of).get(key);
-    if (known != null) {
-      return known.orElse(null);
+    // A value that was missing is read again, since the cause may have been a passing error.
+    if (known != null && known.isPresent()) {
+      return known.get();
     }
     var file = ClassPathFacts.fileOfManifest(of);
     var onDisk = ClassPathFacts.manifest(of, key);
@@ -59,7 +60,7 @@ public final class LoadedFacts {
       return remember(of, key, onDisk);
     }
     var loaded = isPackageFromOwnJar(of, jvm) ? ofPackage(of, key) : null;
-    if (loaded == null) {
+    if (loaded == null && known == null) {
       throw ReadingFailed.withheld(CHANGED);
     }
     return loaded;

@@ -136,7 +136,9 @@ public final class SpringBeans {
       // The target of a scoped proxy has a definition of its own, which the search finds.
       var isProxy = declaredType(FACTORY_PREFIX + name).getName().equals(SCOPED_PROXY);
       var declared = declaredType(name);
-      requireCreated(isProxy || declared == type || !declared.isAssignableFrom(type));
+      if (!isProxy && declared != type && declared.isAssignableFrom(type)) {
+        throw ReadingFailed.withheld("may need a lazy FactoryBean that has not been created");
+      }
     }
   }
 
