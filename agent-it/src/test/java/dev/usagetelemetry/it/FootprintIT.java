@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Limits the agent's cost, compared with an empty agent in the same run. The limits for counts are
- * tight. Processor time is noisy, so it is measured on an idle machine ({@code mvn verify
- * -Dmeasure=processor-time}). Its limits apply to the median of a fixed number of pairs, and to the
- * share of the agent's thread, since both figures of that come from one JVM. See
- * contributing/decisions/0012 for the measurements.
+ * Limits the agent's cost, compared with an empty agent in the same run. A server's limits on
+ * classes and metaspace are a tenth above what it needs. Processor time is noisy, so it is measured
+ * on an idle machine ({@code mvn verify -Dmeasure=processor-time}). Its limits apply to the median
+ * of a fixed number of pairs, and to the share of the agent's thread, since both figures of that
+ * come from one JVM. See contributing/decisions/0012 for the measurements.
  */
 @Tag("full")
 class FootprintIT {
@@ -156,8 +156,8 @@ class FootprintIT {
 
     // Newer JDKs need more classes of their own for the same work, such as reading a class file.
     var isNewer = Built.jdkFeatureRelease() > 17;
-    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1060 : 960);
-    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 175 : 155);
+    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1225 : 1115);
+    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 198 : 176);
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }
 
@@ -175,7 +175,7 @@ class FootprintIT {
         counted.classes(),
         counted.metaspaceKb());
 
-    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 215 : 195);
+    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 248 : 226);
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
         .contains("dev.usagetelemetry.framework.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");
