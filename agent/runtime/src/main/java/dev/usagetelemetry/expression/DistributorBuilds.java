@@ -38,7 +38,7 @@ final class DistributorBuilds {
     if (!PLACE.matcher(jar).matches() && !SUFFIX.matcher(text).find()) {
       return text;
     }
-    return VersionText.find(text)
+    return VersionText.beginningOf(text)
         .filter(version -> PlacedVersion.of(version).isPresent())
         .map(version -> version + VersionText.BUILD)
         .filter(StringShape.VERSION::fits)

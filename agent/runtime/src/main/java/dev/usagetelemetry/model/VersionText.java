@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /**
  * Finds the version that a text begins with. Numbers and known suffixes stay, and the rest is cut,
  * since it may name a company or a person: {@code 1.2.3-SNAPSHOT-johndoe} becomes {@code
- * 1.2.3-SNAPSHOT}, and {@code 1.2.3 (built by alice)} becomes {@code 1.2.3}.
+ * 1.2.3-SNAPSHOT}, and {@code 1.2.3 (built by alice)} becomes {@code 1.2.3}. A snapshot must not
+ * thereby pass for the release, so {@code 1.2.3-nightly.7} becomes {@code 1.2.3-SNAPSHOT}.
  */
 public final class VersionText {
 
@@ -37,6 +38,9 @@ public final class VersionText {
 
   private static final Pattern DOTTED = Pattern.compile(StringShape.NUMBERS);
 
+  private static final String SNAPSHOT = "-SNAPSHOT";
+  private static final Pattern UNRELEASED = Pattern.compile("(?i)snapshot|nightly");
+
   private VersionText() {}
 
   /**
@@ -44,6 +48,24 @@ public final class VersionText {
    * a remark follows, only a dotted version that cannot be an IP address is accepted.
    */
   public static Optional<String> find(String text) {
+    return beginningOf(text).map(kept -> withMarkOfSnapshot(kept, text));
+  }
+
+  /** Adds {@code -SNAPSHOT} to the beginning of a text if only the rest shows a snapshot. */
+  private static String withMarkOfSnapshot(String kept, String text) {
+    var numbers = DOTTED.matcher(kept);
+    if (!UNRELEASED.matcher(text).find()
+        || UNRELEASED.matcher(kept).find()
+        || kept.contains(BUILD)
+        || !numbers.lookingAt()) {
+      return kept;
+    }
+    // A version has a limited number of suffixes, and this one matters most.
+    return (StringShape.VERSION.fits(kept + SNAPSHOT) ? kept : numbers.group()) + SNAPSHOT;
+  }
+
+  /** Returns the same as {@link #find}, but without the mark of a snapshot that was cut off. */
+  public static Optional<String> beginningOf(String text) {
     var stripped = text.strip();
     var remark = REMARK.matcher(stripped);
     if (!remark.find()) {
@@ -92,6 +114,14 @@ public final class VersionText {
    */
   public static boolean mayBeAddress(String version) {
     return ADDRESS.matcher(version).matches();
+  }
+
+  /**
+   * Returns an example of a version, for the refusal of this text. For a plain number, such as a
+   * date, it is that number with {@code .0}.
+   */
+  public static String exampleFor(String refused) {
+    return refused.matches("[0-9]{1,9}") ? refused + ".0" : "2.4.1";
   }
 
   /** Returns whether a text begins like an IPv4 address, such as {@code 10.0.0.7-1}. */

@@ -99,7 +99,7 @@ public final class SettingValues {
   static String version(Statement statement) throws BadSetting {
     Optional<String> version = VersionText.find(statement.value());
     if (version.isEmpty()) {
-      throw statement.isNot("a version such as 2.4.1");
+      throw statement.isNot("a version such as " + VersionText.exampleFor(statement.value()));
     }
     return version.get();
   }

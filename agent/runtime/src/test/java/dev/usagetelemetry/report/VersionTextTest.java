@@ -55,7 +55,6 @@ class VersionTextTest {
           1.2.3+build.of.acme                       | 1.2.3+build
           1.2.3-RC1-customer                        | 1.2.3-RC1
           1.2.3-RCjohndoe                           | 1.2.3
-          1.2.3-feature-orders-SNAPSHOT             | 1.2.3
           1.2.3-91-johndoe                          | 1.2.3-91
           1.2.3-4155550123                          | 1.2.3
           1.2.3-10.0.0.7                            | 1.2.3
@@ -66,6 +65,15 @@ class VersionTextTest {
           1.0.0-a-b-c-d-e                           | 1.0.0
           oss-v23.6.0-91-g2091bb932-dirty           | oss-v23.6.0-91-g2091bb932
           17.0.15+6-Ubuntu-0ubuntu122               | 17.0.15+6
+
+          # a snapshot stays a snapshot
+          1.2.3-feature-orders-SNAPSHOT             | 1.2.3-SNAPSHOT
+          2.5.0-nightly.20261230                    | 2.5.0-SNAPSHOT
+          2.5.0-snapshot                            | 2.5.0-SNAPSHOT
+          2.5.0-rc.1-Nightly                        | 2.5.0-rc.1-SNAPSHOT
+          2.5.0-1-2-3-4-nightly                     | 2.5.0-SNAPSHOT
+          2.5.0 (nightly of alice)                  | 2.5.0-SNAPSHOT
+          2.5.0+build.nightly                       | 2.5.0+build
 
           # remarks
           2.3.232 (2024-08-11)                      | 2.3.232
