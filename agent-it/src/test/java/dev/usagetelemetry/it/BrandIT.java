@@ -173,6 +173,55 @@ class BrandIT {
         .doesNotContain("<li>tls", "<li>uptime");
   }
 
+  @Test
+  void the_release_backs_up_the_version_of_an_own_profile_but_not_of_a_built_in_one()
+      throws Exception {
+    var own =
+        tool.run(
+            "brand", "own.jar", "--profile", profileWith("tls").toString(), "--release", "2.0");
+    var builtIn = tool.run("brand", "kafka.jar", "--profile", "kafka", "--release", "2.0");
+
+    assertThat(own.err()).doesNotContain("--release");
+    assertThat(
+            new AgentTool(directory, directory.resolve("own.jar"))
+                .succeed("dictionary shop --format fields"))
+        .contains("version");
+    assertThat(builtIn.exit()).isZero();
+    assertThat(builtIn.err()).contains("kafka does not report --release", "--set version=");
+  }
+
+  @Test
+  void a_date_as_the_release_is_offered_in_a_form_that_works() throws Exception {
+    var profile = profileWith("tls").toString();
+    var date = tool.run("brand", "1.jar", "--profile", profile, "--release", "20250223");
+    var offered = tool.run("brand", "2.jar", "--profile", profile, "--release", "20250223.0");
+
+    assertThat(date.exit()).isZero();
+    assertThat(date.err()).contains("20250223.0");
+    assertThat(offered.err()).doesNotContain("--release");
+  }
+
+  @Test
+  void with_the_servers_classes_it_warns_of_a_start_that_does_not_exist() throws Exception {
+    var classes = Built.jar("event-store.jar").toString();
+    var result =
+        tool.run(
+            "brand", "1.jar", "--profile", profileWith("tls").toString(), "--classpath", classes);
+
+    assertThat(result.exit()).isZero();
+    assertThat(result.err()).containsPattern("warning about shop: .*a\\.Shop");
+  }
+
+  @Test
+  void the_dictionary_takes_the_name_from_the_disclosure() throws Exception {
+    tool.succeed("brand %s --profile %s --set product=%s", jar, profileWith("tls"), "Tix Server");
+
+    assertThat(new AgentTool(directory, jar).succeed("dictionary %s", "tix server"))
+        .contains("tls");
+    assertThat(tool.succeed("dictionary %s", "H2 Database"))
+        .isEqualTo(tool.succeed("dictionary h2"));
+  }
+
   private Path profileWith(String flag) throws Exception {
     return Files.writeString(
         directory.resolve("shop.json"),

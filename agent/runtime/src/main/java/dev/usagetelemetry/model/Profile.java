@@ -183,21 +183,30 @@ public record Profile(
     if (version.isEmpty() || rank() != Rank.PRODUCT) {
       return this;
     }
+    var stated =
+        message.get("version") instanceof Field field
+            ? field
+            : new Field(
+                new FieldKind.Version(List.of()),
+                new Field.Alternatives(List.of()),
+                "Version of the server");
     var expressions = new ArrayList<Expr>();
-    var about = "Version of the server";
-    if (message.get("version") instanceof Field stated
-        && stated.source() instanceof Field.Alternatives ways) {
+    if (stated.source() instanceof Field.Alternatives ways) {
       expressions.addAll(ways.expressions());
-      about = stated.about();
     }
     expressions.add(new Expr.Literal(version.get()));
     var complete = new LinkedHashMap<String, Entry>();
     complete.put(
         "version",
         new Field(
-            new FieldKind.Version(List.of()),
+            stated.kind() instanceof FieldKind.Version kind
+                ? kind
+                : new FieldKind.Version(List.of()),
             new Field.Alternatives(List.copyOf(expressions)),
-            about));
+            stated.about(),
+            stated.span(),
+            stated.unit(),
+            stated.deprecations()));
     message.forEach(complete::putIfAbsent);
     return with(header, complete);
   }

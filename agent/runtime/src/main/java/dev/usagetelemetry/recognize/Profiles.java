@@ -232,10 +232,10 @@ public final class Profiles {
   }
 
   /**
-   * Returns the version that {@code brand --release} has stored in this jar for a short profile.
+   * Returns the version that {@code brand --release} has stored in this jar for a vendor's profile.
    */
   public static Optional<String> releaseOf(Profile profile) throws IOException {
-    var release = profile.isShort() ? text(releaseResource(profile.id())) : "";
+    var release = text(releaseResource(profile.id()));
     return release.isEmpty() ? Optional.empty() : Optional.of(release);
   }
 

@@ -7,6 +7,8 @@ import dev.usagetelemetry.settings.Brand;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Gives access to the profiles that are built into the agent's jar, and to the jar's branding. */
 public final class BuiltIn {
@@ -19,6 +21,23 @@ public final class BuiltIn {
         .map(line -> line.split("\t", -1)[0])
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns the id of the profile that a disclosure shows under this name, in any case. In a
+   * vendor's jar for one product, that can be the vendor's name for it.
+   */
+  public static Optional<String> idOfProduct(String name) {
+    var products =
+        named().stream().filter(id -> NamedProfile.read(id).rank() != Rank.COMPONENT).toList();
+    if (products.size() == 1 && name.equalsIgnoreCase(brand().get("product"))) {
+      return Optional.of(products.get(0));
+    }
+    return Stream.concat(products.stream(), ids().stream())
+        .filter(
+            id ->
+                name.equalsIgnoreCase(id) || name.equalsIgnoreCase(NamedProfile.read(id).product()))
+        .findFirst();
   }
 
   /**

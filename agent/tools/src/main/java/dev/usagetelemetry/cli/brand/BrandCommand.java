@@ -32,6 +32,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class BrandCommand extends Command {
       paramLabel = "VERSION",
       description = {
         "The version that the servers of this release report. The schema names it, so that a"
-            + " collector knows which fields they have. A profile without a \"started\" capture"
+            + " collector knows which fields they have. Your own profile"
             + " reports it if it reads no version. A version given with --set wins."
       })
   private String release = "";
@@ -139,6 +140,9 @@ public final class BrandCommand extends Command {
       paramLabel = "VARIABLE",
       description = "The environment variable that holds the keystore password.")
   private @Nullable String storePassVariable;
+
+  /** The ids of the profiles that this command takes from files. */
+  private final Set<String> addedIds = new HashSet<>();
 
   /** The setting keys that a shell's tab completion offers after {@code --set}. */
   static final class Bakeable implements Iterable<String> {
@@ -187,11 +191,16 @@ public final class BrandCommand extends Command {
     for (var profile : added.values()) {
       if (!profile.isBuiltIn()) {
         branded.add(profile.profile(), profile.text());
+        addedIds.add(profile.profile().id());
       }
     }
     addDocuments(branded, brand, added.values());
     write(branded, signer);
-    var warnings = BrandWarnings.about(brand, added.values());
+    var warnings = new ArrayList<>(BrandWarnings.about(brand, added.values()));
+    warnings.addAll(
+        BrandWarnings.aboutRelease(
+            Typed.text(release), brand, products(added.values()), this::takesRelease));
+    warnings.addAll(BrandWarnings.fromCheck(added.values(), lists.places()));
     brand.remove(Brand.PROFILES_OF_THE_BRAND);
     out().println(jar + ": " + account(brand.keySet(), added.values(), signer));
     if (!added.isEmpty()) {
@@ -254,7 +263,7 @@ public final class BrandCommand extends Command {
     var processings = new ArrayList<Processing>();
     for (var product : products(named)) {
       var supplied = suppliedVersion(product, brand);
-      if (product.isShort()) {
+      if (takesRelease(product)) {
         branded.add("agent" + Profiles.releaseResource(product.id()), supplied.orElse(""));
       }
       processings.add(
@@ -285,17 +294,24 @@ public final class BrandCommand extends Command {
     }
   }
 
+  /** Returns whether {@code --release} can back up this profile's version: it is the vendor's. */
+  private boolean takesRelease(Profile product) {
+    return product.rank() == Rank.PRODUCT
+        && (addedIds.contains(product.id()) || OwnJar.text(Profiles.ADDED + product.id()) != null);
+  }
+
   /**
-   * Returns the version that {@code --release} supplies to a short profile, in the form that a
-   * message can have. Empty for any other profile, and if the setting {@code version} is baked in.
+   * Returns the version that {@code --release} supplies to a profile, in the form that a message
+   * can have. Empty for a built-in profile, and if the setting {@code version} is baked in.
    */
   private Optional<String> suppliedVersion(Profile product, Map<String, String> brand) {
-    if (!product.isShort() || brand.containsKey("version") || Typed.text(release).isEmpty()) {
+    var typed = Typed.text(release);
+    if (!takesRelease(product) || brand.containsKey("version") || typed.isEmpty()) {
       return Optional.empty();
     }
-    var version = VersionText.find(Typed.text(release));
-    if (version.isEmpty() && !product.message().containsKey("version")) {
-      throw usageError("--release is not a version such as 2.4.1");
+    var version = VersionText.find(typed);
+    if (version.isEmpty() && product.isShort() && !product.message().containsKey("version")) {
+      throw usageError("--release is not a version such as " + VersionText.exampleFor(typed));
     }
     return version;
   }

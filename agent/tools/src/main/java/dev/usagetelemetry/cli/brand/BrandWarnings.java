@@ -1,14 +1,21 @@
 package dev.usagetelemetry.cli.brand;
 
+import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.NamedProfile;
+import dev.usagetelemetry.cli.check.ProfileCheck;
+import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.settings.Brand;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Warns of a branded jar that would report something else than its vendor's product. */
@@ -48,6 +55,63 @@ final class BrandWarnings {
       lines.addAll(renamed(problem.formatted(name), name));
     }
     profiles.forEach(each -> lines.addAll(withoutPackage(each.profile())));
+    return lines;
+  }
+
+  /**
+   * Returns a line for each product whose messages cannot get the version of {@code --release}.
+   *
+   * @param takesRelease whether a product's profile is the vendor's own
+   */
+  static List<String> aboutRelease(
+      String release,
+      Map<String, String> brand,
+      List<Profile> products,
+      Predicate<Profile> takesRelease) {
+    if (release.isEmpty() || brand.containsKey("version")) {
+      return List.of();
+    } else if (VersionText.find(release).isEmpty()) {
+      var example = VersionText.exampleFor(release);
+      return List.of(
+          "brand: no message can have --release, which is not a version such as " + example + ".");
+    } else if (products.isEmpty()) {
+      return List.of(
+          "brand: --release needs --profile. Without a profile, use --set version=VERSION.");
+    }
+    return products.stream()
+        .filter(takesRelease.negate())
+        .map(BrandWarnings::withoutRelease)
+        .toList();
+  }
+
+  private static String withoutRelease(Profile product) {
+    return product.rank() == Profile.Rank.PRODUCT
+        ? "brand: the built-in profile %s does not report --release. To report a version if the server states none, use --set version=VERSION."
+            .formatted(product.id())
+        : "brand: %s does not report --release. To report your version, write a profile with the rank product."
+            .formatted(product.id());
+  }
+
+  /**
+   * Returns what the command {@code check} finds in the vendor's own profiles, without its notes.
+   *
+   * @param classPath the server's jars and folders; nothing is checked without any
+   */
+  static List<String> fromCheck(Collection<NamedProfile> profiles, List<Path> classPath) {
+    var lines = new ArrayList<String>();
+    for (var named : profiles) {
+      if (!named.isBuiltIn() && !classPath.isEmpty()) {
+        var warning = "brand: warning about " + named.profile().id() + ": ";
+        try {
+          new ProfileCheck(named.profile(), Map.of("--classpath", classPath))
+              .findings().stream()
+                  .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+                  .forEach(finding -> lines.add(warning + finding.where() + ": " + finding.what()));
+        } catch (IOException | Command.Failed unchecked) {
+          lines.add(warning + "it is not checked: " + unchecked.getMessage());
+        }
+      }
+    }
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.document;
 
+import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.ListsOption;
@@ -42,7 +43,8 @@ public final class DictionaryCommand extends Command {
 
   @Parameters(
       paramLabel = "PROFILE",
-      description = "The id of a built-in profile, such as kafka, or a file.")
+      description =
+          "The id of a built-in profile, such as kafka, the name in its disclosure, or a file.")
   private Path name;
 
   @Option(
@@ -102,7 +104,7 @@ public final class DictionaryCommand extends Command {
     }
     var processing =
         Processing.of(
-            lists.read(name.toString(), err()).profile(),
+            lists.read(idOrFile(), err()).profile(),
             facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts));
     var id = processing.dictionary().profile().id();
     var changes = old == null ? null : new FieldChanges(OldFields.in(old, id), processing.fields());
@@ -119,6 +121,13 @@ public final class DictionaryCommand extends Command {
       requireAllowed(changes, OldFields.unasked(old, processing.dictionary().profile()));
     }
     return SUCCESS;
+  }
+
+  private String idOrFile() {
+    var typed = name.toString();
+    return Files.isRegularFile(name) || BuiltIn.ids().contains(typed)
+        ? typed
+        : BuiltIn.idOfProduct(typed.strip()).orElse(typed);
   }
 
   private void requireAllowed(FieldChanges changes, Set<String> unasked) {

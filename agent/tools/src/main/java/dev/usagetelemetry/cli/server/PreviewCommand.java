@@ -8,6 +8,7 @@ import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.cli.message.MessageSink;
 import dev.usagetelemetry.expression.Absence;
+import java.io.File;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +37,13 @@ public final class PreviewCommand extends Command {
   private List<String> words = List.of();
 
   @Option(
+      names = "--profile",
+      paramLabel = "FILE",
+      description =
+          "A profile for the server that COMMAND starts, in place of the setting profiles.")
+  private List<File> profiles = List.of();
+
+  @Option(
       names = "--attach",
       description = {
         "Attaches the agent to a process that does not have it. It stays there, opted out, until"
@@ -55,6 +63,9 @@ public final class PreviewCommand extends Command {
     }
     if (!isProcessId(words)) {
       return showForCommand();
+    } else if (!profiles.isEmpty()) {
+      throw usageError(
+          "--profile needs -- and a command, since a running agent reads no new profile");
     }
     var process = new Attachment(words.get(0));
     var answer = process.ask("preview");
@@ -67,7 +78,7 @@ public final class PreviewCommand extends Command {
   private int showForCommand() throws IOException, InterruptedException {
     var agent = OwnJar.option();
     try (var trial = Trial.of(words, err())) {
-      var status = show(TrialRun.run(trial, agent));
+      var status = show(TrialRun.run(trial, agent, profiles));
       return trial.hasLeftProcesses() ? FAILURE : status;
     }
   }

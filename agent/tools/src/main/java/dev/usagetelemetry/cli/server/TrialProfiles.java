@@ -42,6 +42,7 @@ final class TrialProfiles {
   private final Optional<Settings> given;
 
   private final List<File> files;
+  private final boolean isTyped;
 
   private final Map<File, NamedProfile> finished = new HashMap<>();
 
@@ -54,13 +55,16 @@ final class TrialProfiles {
    *
    * @param agent the JVM option that attaches the agent, without arguments
    * @param folder the folder for expanded copies
+   * @param typed the files of the option {@code --profile}, which replace the setting {@code
+   *     profiles}
    */
-  TrialProfiles(Trial trial, String agent, Path folder) {
+  TrialProfiles(Trial trial, String agent, Path folder, List<File> typed) {
     this.trial = trial;
     this.agent = agent;
     this.folder = folder;
     this.given = settingsOf(trial.command());
-    this.files = given.map(TrialProfiles::profilesIn).orElse(List.of());
+    this.isTyped = !typed.isEmpty();
+    this.files = isTyped ? typed : given.map(TrialProfiles::profilesIn).orElse(List.of());
   }
 
   /**
@@ -70,9 +74,21 @@ final class TrialProfiles {
    * @throws Command.Failed if expanding fails
    */
   String agentOption() throws IOException, InterruptedException {
-    return files.stream().anyMatch(TrialProfiles::asksForLists)
-        ? agent + "=profiles=" + writeCopies()
-        : agent;
+    var typedTexts = new HashMap<File, NamedProfile>();
+    if (isTyped) {
+      // A copy also serves a path with a comma, which the agent's arguments cannot hold.
+      for (var file : files) {
+        if (!asksForLists(file)) {
+          typedTexts.put(file, NamedProfile.of(file.getPath()));
+        }
+      }
+    }
+    var hasLists = files.stream().anyMatch(TrialProfiles::asksForLists);
+    if (hasLists) {
+      expandLists();
+    }
+    finished.putAll(typedTexts);
+    return hasLists || isTyped ? agent + "=profiles=" + writeCopies() : agent;
   }
 
   /**
@@ -127,15 +143,18 @@ final class TrialProfiles {
     }
   }
 
-  /**
-   * Writes copies of the profiles in which lists such as {@code subtypes of ...} are expanded.
-   * Returns the paths of all profiles to use, as a value for the setting {@code profiles}.
-   */
-  private String writeCopies() throws IOException, InterruptedException {
+  private void expandLists() throws IOException, InterruptedException {
     var words = trial.command().words();
     if (!makeLists(LaunchClassPath.named(words, System.getenv(), Path.of("").toAbsolutePath()))) {
       makeListsFromRunningJvm();
     }
+  }
+
+  /**
+   * Writes copies of the profiles that were read or expanded. Returns the paths of all profiles to
+   * use, as a value for the setting {@code profiles}.
+   */
+  private String writeCopies() throws IOException {
     var paths = new ArrayList<String>();
     for (var file : files) {
       var profile = finished.get(file);

@@ -8,6 +8,7 @@ import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.settings.BadSetting;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,10 +66,12 @@ final class TrialRun {
    * failure, the server's output is kept on disk.
    *
    * @param agent the JVM option that attaches the agent
+   * @param files the profiles to use; if there are none, the command's own settings decide
    */
-  static JsonNode run(Trial trial, String agent) throws IOException, InterruptedException {
+  static JsonNode run(Trial trial, String agent, List<File> files)
+      throws IOException, InterruptedException {
     var folder = Files.createTempDirectory("usage-telemetry-preview");
-    var profiles = new TrialProfiles(trial, agent, folder);
+    var profiles = new TrialProfiles(trial, agent, folder, files);
     var run = new TrialRun(trial, profiles.agentOption(), profiles.goal(), folder);
     var message = run.message();
     run.clear();

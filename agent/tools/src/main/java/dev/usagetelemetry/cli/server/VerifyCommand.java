@@ -74,7 +74,7 @@ public final class VerifyCommand extends Command {
     var time = Duration.ofSeconds(seconds);
     var strace = SystemCallLog.isStraceAvailable();
     var ledger = folder.resolve("ledger.json");
-    var agent = new TrialProfiles(trial, OwnJar.option(), folder).agentOption();
+    var agent = new TrialProfiles(trial, OwnJar.option(), folder, List.of()).agentOption();
     var runs = new VerifyRuns(trial, new TrialSettings(agent, ledger), folder);
     // The first run is not under strace, which would hide the error if the program does not exist.
     Progress.show("Running without the agent");

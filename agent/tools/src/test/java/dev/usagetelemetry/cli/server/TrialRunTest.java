@@ -50,7 +50,7 @@ class TrialRunTest {
   private static JsonNode run(String script) throws Exception {
     var remarks = new PrintWriter(Writer.nullWriter());
     try (var trial = Trial.of(List.of("sh", "-c", script), remarks)) {
-      return TrialRun.run(trial, "-javaagent:none.jar");
+      return TrialRun.run(trial, "-javaagent:none.jar", List.of());
     }
   }
 }
