@@ -97,6 +97,29 @@ class MavenPluginIT {
     }
   }
 
+  @Test
+  void the_classes_of_a_war_that_the_module_depends_on_count() throws Exception {
+    var war = new VendorsProject(Files.createDirectory(directory.resolve("war")));
+    war.writePlatform();
+    war.serverHas("count");
+    var distribution = new VendorsProject(Files.createDirectory(directory.resolve("job server")));
+    distribution.profileReads("count");
+    var dependency = PLATFORM.replace("<scope>provided</scope>", "<type>war</type>");
+    Files.writeString(distribution.folder().resolve("pom.xml"), pom("1.0", dependency, ""));
+    try (var terminal = new Terminal(directory, Optional.empty()).withOwnMavenRepository()) {
+      terminal.run(installation());
+      terminal.run(
+          "javac -d app/WEB-INF/classes war/platform/Platform.java war/src/main/java/jobs/*.java"
+              + " && jar --create --file app.war -C app .");
+      terminal.run(
+          INSTALL_PLATFORM
+              .replace("job server/platform.jar", "app.war")
+              .replace("packaging=jar", "packaging=war"));
+
+      assertThat(terminal.run(PACKAGE)).contains("0 findings");
+    }
+  }
+
   /** Installs the two jars by hand, as scripts do that were written for 1.2.0. */
   static String installation() throws IOException {
     var version =

@@ -90,6 +90,12 @@ public abstract class TelemetryMojo extends AbstractMojo {
     } catch (DependencyResolutionRequiredException unresolved) {
       throw new MojoExecutionException(unresolved.getMessage(), unresolved);
     }
+    // Maven's class paths leave out a dependency of type war, although it has the server's classes.
+    for (var dependency : project.getArtifacts()) {
+      if ("war".equals(dependency.getType()) && dependency.getFile() != null) {
+        places.add(dependency.getFile().getPath());
+      }
+    }
     places.removeIf(place -> !new File(place).exists());
     return String.join(File.pathSeparator, places);
   }
