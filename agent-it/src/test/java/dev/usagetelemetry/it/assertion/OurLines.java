@@ -15,6 +15,10 @@ public final class OurLines {
   /** Follows the disclosure of a server whose stock configuration logs no INFO. */
   private static final String HINT = "Usage telemetry: this is on standard error, since";
 
+  /** What the agent explains to somebody who has asked for a quick first message. */
+  private static final Pattern FOR_A_TRIAL =
+      Pattern.compile("Usage telemetry: (this message has (no|the) version|the first attempt to)");
+
   private static final Pattern OURS =
       Pattern.compile(
           // the disclosure; a message with the line before it; a line about what went wrong
@@ -41,13 +45,14 @@ public final class OurLines {
   }
 
   /**
-   * Lines that are not the disclosure with its hint, a message or a deprecation: they report a
-   * problem.
+   * Lines that are not the disclosure with its hint, a message, a deprecation or the explanation of
+   * a trial: they report a problem.
    */
   public static List<String> complaints(String log) {
     return in(log).stream()
         .filter(each -> !each.startsWith(HEADING) && !each.endsWith("\n}"))
         .filter(each -> !each.startsWith(DEPRECATION) && !each.startsWith(HINT))
+        .filter(each -> !FOR_A_TRIAL.matcher(each).lookingAt())
         .toList();
   }
 }

@@ -14,6 +14,7 @@ import dev.usagetelemetry.wiring.Telemetry;
 import dev.usagetelemetry.wiring.TelemetryStatus;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,6 +41,9 @@ public final class Answers {
 
   /** The JSON key that confirms an opt-out. {@code entry.Question} repeats it. */
   public static final String OPTED_OUT = "optedOut";
+
+  /** The JSON key of the product's name in the disclosure, if the settings have renamed it. */
+  public static final String DISCLOSED_NAME = "disclosedName";
 
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
@@ -101,7 +105,11 @@ public final class Answers {
     }
     // Listing the ignored settings also rereads the system properties, so that an opt-out which the
     // server has just set counts.
-    writeIgnored(context.ignoredSettings(), answer);
+    var ignored = new ArrayList<>(context.ignoredSettings());
+    if (status != null) {
+      status.sender().unusedVersion().ifPresent(ignored::add);
+    }
+    writeIgnored(ignored, answer);
     if (question.equals("explain")) {
       givenHooks(answer);
     }
@@ -116,6 +124,11 @@ public final class Answers {
     }
     var profile = context.profiles().get(server.profile());
     answer.writeStringProperty("product", profile.product());
+    context
+        .settings()
+        .product()
+        .filter(name -> !name.equals(profile.product()))
+        .ifPresent(name -> answer.writeStringProperty(DISCLOSED_NAME, name));
     answer.writeStringProperty("profile", profile.id());
     if (!question.equals("status")) {
       preview(

@@ -50,6 +50,15 @@ public enum LogLine {
   CHECKED(Form.NOTE, "checked: {RESULT}"),
   NOT_CHECKED(Form.NOTE, "not checked: {WHAT}"),
   NO_FURTHER_ATTEMPT(Form.NOTE, "no further attempt is made, {WHY}"),
+  VERSION_OF_PLATFORM(
+      Form.NOTE,
+      "this message has the version of {FRAMEWORK}, and not that of {PRODUCT}. To report your own, draft a profile with the command init"),
+  NO_VERSION(
+      Form.NOTE,
+      "this message has no version. To report one, add the setting version, as in version=2.4.1"),
+  FIRST_ATTEMPT_FAILED(
+      Form.NOTE,
+      "the first attempt to send this message has failed: {REASON}. The agent tries again"),
   SENDING_FAILED(Form.NOTE, "this message could not be sent: {REASON}"),
   UNCLEAR_OPT_OUT(Form.NOTE, "neither true nor false, so it counts as opted out: {SOURCE}"),
   HELD_BACK(
@@ -78,6 +87,9 @@ public enum LogLine {
   SETTING_OF_AN_APPLICATION(
       Form.NOTE,
       "{NAME} has no effect in an application's configuration. Use the environment variable {VARIABLE} instead"),
+  UNUSED_VERSION(
+      Form.NOTE,
+      "the setting version has no effect, since the messages have the version of {PRODUCT}"),
   MISSPELLED_SETTING(Form.NOTE, "{NAME} is not a setting. Did you mean {SETTING}?"),
   PROFILE_REPEATED(
       Form.NOTE, "profile {FILE} replaces another one of yours with the same id: {ID}"),

@@ -68,8 +68,11 @@ public final class NamedServer {
   public static boolean isTrial(Settings settings) {
     return settings.product().isPresent()
         && settings.brandedFor().isEmpty()
-        && settings.firstReport().isPresent()
-        && settings.firstReport().get().toMinutes() < 1;
+        && wantsQuickFirstReport(settings);
+  }
+
+  public static boolean wantsQuickFirstReport(Settings settings) {
+    return settings.firstReport().isPresent() && settings.firstReport().get().toMinutes() < 1;
   }
 
   /**

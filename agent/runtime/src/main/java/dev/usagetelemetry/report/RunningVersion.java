@@ -45,6 +45,11 @@ public record RunningVersion(String id, String name, String version, List<String
     return running;
   }
 
+  /** Returns whether the version is known, and is not this one. */
+  public boolean differsFrom(String other) {
+    return !version.equals(Value.Version.UNKNOWN.text()) && !version.equals(other);
+  }
+
   public String describe() {
     return name
         + (version.equals(Value.Version.UNKNOWN.text()) ? " (version unknown)" : " " + version);

@@ -45,6 +45,8 @@ final class Cycle {
   private final Object attemptLock;
   private boolean hasLoggedEnd;
   private boolean hasLoggedRefusedKey;
+  private boolean hasLoggedNoteOnVersion;
+  private boolean hasAttempted;
 
   Cycle(
       MessageSender sender,
@@ -54,14 +56,13 @@ final class Cycle {
       List<CycleListener> listeners,
       SwallowedErrors swallowed,
       Object attemptLock) {
-    this.attemptLock = attemptLock;
-
     this.sender = sender;
     this.retries = retries;
     this.log = log;
     this.ticker = ticker;
     this.listeners = listeners;
     this.swallowed = swallowed;
+    this.attemptLock = attemptLock;
   }
 
   void run(boolean disclosed, Pause pause) throws Exception {
@@ -109,6 +110,9 @@ final class Cycle {
     }
     if (keyRefusal.isPresent()) {
       hasLoggedRefusedKey = log.info(LogLine.KEY_NOT_USED.with(keyRefusal.get()));
+    }
+    if (!hasLoggedNoteOnVersion) {
+      hasLoggedNoteOnVersion = sender.noteOnVersion(whole).map(log::info).orElse(true);
     }
     for (var use : report.deprecated()) {
       log.info(LogLine.DEPRECATED_IN_USE.with(use.describe()));
@@ -224,6 +228,8 @@ final class Cycle {
         }
         outcome = sender.send(granted, payload);
       }
+      var isFirstOfTrial = !hasAttempted && sender.isTrial();
+      hasAttempted = true;
       if (!(outcome instanceof Outcome.Failed failed)) {
         return new CycleOutcome(Kind.SENT);
       }
@@ -235,6 +241,10 @@ final class Cycle {
       if (delay.isEmpty()) {
         log.info(LogLine.SENDING_FAILED.with(failed.reason()));
         return new CycleOutcome(Kind.FAILED, failed.reason());
+      }
+      if (isFirstOfTrial) {
+        // The retries take minutes, and until then a failure would look like a success.
+        log.info(LogLine.FIRST_ATTEMPT_FAILED.with(failed.reason()));
       }
       next = ticker.nanos() + delay.get().toNanos();
       notifyListeners(listener -> listener.retrying(report, failed.reason(), delay.get()));

@@ -61,6 +61,16 @@ public interface MessageSender {
 
   Report report() throws Exception;
 
+  /** Returns whether somebody is trying the agent, and waits for the first message. */
+  default boolean isTrial() {
+    return false;
+  }
+
+  /** Returns a line for a trial, if the message's version is not that of the named server. */
+  default Optional<LogText> noteOnVersion(Report report) {
+    return Optional.empty();
+  }
+
   /**
    * Returns whether the settings have reduced the allowed detail since the last {@link #report}, so
    * that its message must not be sent.

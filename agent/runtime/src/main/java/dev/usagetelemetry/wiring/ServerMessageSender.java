@@ -3,10 +3,13 @@ package dev.usagetelemetry.wiring;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Ids;
+import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.notice.NoticeBoard;
 import dev.usagetelemetry.recognize.ExpectedConfiguration;
+import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.MessageAssembler;
@@ -122,6 +125,46 @@ public final class ServerMessageSender implements MessageSender {
   @Override
   public Report report() throws IOException {
     return source().next();
+  }
+
+  @Override
+  public boolean isTrial() {
+    return NamedServer.wantsQuickFirstReport(context.settings());
+  }
+
+  @Override
+  public Optional<LogText> noteOnVersion(Report report) {
+    var settings = context.settings();
+    if (!NamedServer.isTrial(settings)) {
+      return Optional.empty();
+    } else if (header.isPlatform() && !context.profiles().customIds().contains(header.id())) {
+      return settings
+          .product()
+          .map(name -> LogLine.VERSION_OF_PLATFORM.with(header.product(), name));
+    }
+    return report.message().parts().containsKey("version") || !takesVersionSetting()
+        ? Optional.empty()
+        : Optional.of(LogLine.NO_VERSION.with());
+  }
+
+  /**
+   * Returns a line if the messages do not have the setting {@code version}. For a product, that is
+   * known only once a message has shown that the product states another version.
+   */
+  public Optional<LogText> unusedVersion() {
+    var assembler = source().lastAssembler();
+    return context
+        .settings()
+        .version()
+        .filter(
+            given ->
+                !takesVersionSetting()
+                    || (assembler != null && assembler.version().differsFrom(given)))
+        .map(given -> LogLine.UNUSED_VERSION.with(header.product()));
+  }
+
+  private boolean takesVersionSetting() {
+    return header.rank() == Rank.PRODUCT || header.id().equals(NamedServer.ID);
   }
 
   @Override

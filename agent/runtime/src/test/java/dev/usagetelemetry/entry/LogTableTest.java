@@ -191,6 +191,10 @@ class LogTableTest {
       case NEWER_RELEASE -> inLog("There is a newer release in the same release line.");
       case NO_FURTHER_ATTEMPT ->
           inLog("An opt-out or a restriction came between two attempts to send a message.");
+      case VERSION_OF_PLATFORM, NO_VERSION ->
+          inLog("It appears once, if you have set `product` and a `first-report` under a minute.");
+      case FIRST_ATTEMPT_FAILED -> inLog("It appears once, if `first-report` is under a minute.");
+      case UNUSED_VERSION -> inLog("Only the command `status` shows this line.");
       case SENDING_FAILED ->
           inLog(
               "All attempts have failed, or the endpoint has refused the message for good. "

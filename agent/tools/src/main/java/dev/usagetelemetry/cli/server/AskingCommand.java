@@ -89,7 +89,8 @@ abstract class AskingCommand extends Command {
           "The agent is running, but has seen no server that matches a profile. "
               + (answer.has(DormantAnswer.UNKNOWN_SERVERS)
                   ? "This JVM counts without one once it has listened on a port for a minute, or has run that long with a service label."
-                  : "To report another server, start it with USAGE_TELEMETRY_PRODUCT=NAME or USAGE_TELEMETRY_UNKNOWN_SERVERS=true.");
+                  : "To report another server, start it with USAGE_TELEMETRY_PRODUCT=NAME or USAGE_TELEMETRY_UNKNOWN_SERVERS=true.")
+              + " A server with only UDP or native sockets needs a profile.";
       case NO_AGENT ->
           "That process does not have the agent. Attach it with preview --attach. To report, it has"
               + " to start with -javaagent, on its command line or in JAVA_TOOL_OPTIONS.";

@@ -23,7 +23,9 @@ public final class StatusCommand extends AskingCommand {
 
   @Override
   void printText(JsonNode answer) {
-    line("Product", answer.at("/product").asString(""));
+    var product = answer.at("/product").asString("");
+    var disclosed = answer.path(Answers.DISCLOSED_NAME).asString("");
+    line("Product", disclosed.isEmpty() ? product : disclosed + " (" + product + ")");
     line("State", describe(answer));
     answer.path(Answers.IGNORED_SETTINGS).forEach(setting -> line("Ignored", setting.asString()));
     var isOptedOut = answer.path(Answers.OPTED_OUT).asBoolean(false);
