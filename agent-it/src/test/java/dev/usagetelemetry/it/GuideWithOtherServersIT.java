@@ -64,7 +64,7 @@ class GuideWithOtherServersIT {
                 "zipkin.server.ZipkinServer",
                 ""));
     assertThat(figures.at("/products/0/id").asString()).isEqualTo("zipkin");
-    assertThat(figures.at("/products/0/charts").toString()).contains("defaultLookback");
+    assertThat(figures.at("/products/0/charts").toString()).contains("namesMaxAge");
   }
 
   @Test

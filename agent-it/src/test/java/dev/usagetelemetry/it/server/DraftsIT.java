@@ -17,6 +17,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,6 +151,57 @@ class DraftsIT {
       receiver.awaitAny();
 
       assertThat(worker.console()).containsPattern("usage data about Netty ?Worker");
+    }
+  }
+
+  @Test
+  void preview_and_explain_name_each_capture_whose_assumption_is_wrong() throws Exception {
+    var command = command("Bakery", directory.resolve("main").toString());
+    var draft = draft("Bakery", directory.resolve("main").toString());
+    var orders =
+        """
+        "capture": {
+          "orders": { "on": "exit of Bakery.add(..)", "until": "exit of Bakery.remove(..)",
+            "take": "argument 1", "keep": "all" },
+        """;
+    Files.writeString(draft, Files.readString(draft).replace("\"capture\": {", orders));
+    try (var receiver = new Receiver();
+        var server =
+            command
+                .agent("profiles=" + draft + "," + QuickSettings.reportingTo(receiver))
+                .start()) {
+      assertThat(receiver.awaitAny().at("/configuration"))
+          .isEqualTo(Receiver.parse("{\"maxTrays\": 12, \"maxBowls\": 3}"));
+
+      for (var question : List.of("preview", "explain")) {
+        var answer = AgentTool.in(directory).run(question, server.pidOfJvm());
+        assertThat(answer.out() + answer.err())
+            .containsPattern("pageConfig:? +has seen several objects, one of them after the start")
+            .containsPattern("mixerConfig:? +has seen several objects before the start")
+            .containsPattern("exportConfig:? +has seen no object")
+            .containsPattern("orders:? +\"until\" has fired")
+            .doesNotContain("ovenConfig");
+      }
+    }
+  }
+
+  @Test
+  void a_stranger_that_builds_the_settings_does_not_report_as_the_product() throws Exception {
+    var classes = directory.resolve("main").toString();
+    ClientSources.compile(Built.jdk(), classes, "drafts/Bakery.java", Path.of(classes));
+    var settings = "profiles=" + draft("Bakery", classes) + ",";
+    try (var receiver = new Receiver();
+        var stranger =
+            new JavaCommand(directory)
+                .main(classes, "Bakery$Stranger")
+                .agent(settings + QuickSettings.reportingTo(receiver))
+                .start()) {
+      stranger.awaitOnConsole("listening");
+      // A product starts once its port has been open for five seconds.
+      Wait.pause(Duration.ofSeconds(8));
+
+      assertThat(stranger.console()).doesNotContain("usage data about");
+      assertThat(receiver.bodies()).isEmpty();
     }
   }
 

@@ -45,6 +45,9 @@ public final class Answers {
   /** The JSON key of the product's name in the disclosure, if the settings have renamed it. */
   public static final String DISCLOSED_NAME = "disclosedName";
 
+  /** The JSON key of the captures that may give a wrong value, each with what to do about it. */
+  public static final String WARNINGS = "warnings";
+
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
   private final @Nullable Retention retention;
@@ -136,6 +139,11 @@ public final class Answers {
               ? new ServerMessageSender(context, server, profile.header())
               : status.sender(),
           answer);
+      var isOwn = context.profiles().ownIds(context.settings().brandedFor()).contains(profile.id());
+      var warnings = CaptureWarnings.of(profile, server.captured());
+      if (isOwn && !warnings.isEmpty()) {
+        writeTexts(WARNINGS, warnings, answer);
+      }
     }
     if (question.equals("explain")) {
       answer.writeStringProperty("rank", lower(profile.rank()));

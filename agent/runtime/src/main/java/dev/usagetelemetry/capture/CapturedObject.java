@@ -37,6 +37,11 @@ public final class CapturedObject {
     return value == null ? object.get() : value;
   }
 
+  /** Returns whether this is the very same object, or an equal number or short string. */
+  boolean isSameAs(Object other) {
+    return value == null ? object.get() == other : value.equals(other);
+  }
+
   /** Returns whether even a hook with {@code "keep": "first"} replaces the object. */
   boolean isOutdated() {
     return isOutdated;

@@ -4,6 +4,7 @@ import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
 import dev.usagetelemetry.reflect.ManyValues;
+import dev.usagetelemetry.reflect.Proxies;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ public final class CapturedObjects {
   private final Map<String, CapturedObject> singles;
 
   private final Map<String, WeakIdentitySet> sets;
+
+  private final Map<String, SettledCapture> settled;
 
   /**
    * For each captured object or counter whose hook has failed, by its name, the reason why its
@@ -59,12 +62,21 @@ public final class CapturedObjects {
   /** When the running server has started, as a value of {@link System#nanoTime}. */
   private long startNanos;
 
+  /**
+   * Since when settled captures take no further object; null while the server is not running.
+   * Unlike {@link #isRunning}, this also follows a server of which the agent holds nothing.
+   */
+  private @Nullable Long settledSince;
+
+  private volatile @Nullable HeldCaptures holder;
+
   private final LoadersInUse loaders;
 
   public CapturedObjects() {
     loaders = new LoadersInUse();
     singles = new ConcurrentHashMap<>();
     sets = new ConcurrentHashMap<>();
+    settled = new ConcurrentHashMap<>(0);
     unknown = new ConcurrentHashMap<>(0);
   }
 
@@ -76,6 +88,7 @@ public final class CapturedObjects {
     loaders = all.loaders;
     singles = all.singles;
     sets = all.sets;
+    settled = all.settled;
     unknown = all.unknown;
     latest = new WeakReference<>(woven);
   }
@@ -128,9 +141,83 @@ public final class CapturedObjects {
         singles.put(hook.slot(), new CapturedObject(object));
       }
       unknown.remove(hook.slot());
+    } else if (effect == Effect.KEEP_SETTLED) {
+      if (!Proxies.includes(object)) {
+        keepSettled(hook.slot(), object);
+      }
     } else if (ofRunningServer(hook.slot()) == null) {
       singles.put(hook.slot(), new CapturedObject(object));
     }
+  }
+
+  private synchronized void keepSettled(String slot, Object object) {
+    var capture = settled.get(slot);
+    if (capture == null) {
+      capture = new SettledCapture();
+      settled.put(slot, capture);
+    }
+    var kept = singles.get(slot);
+    if (capture.hasObject() && kept != null && kept.isSameAs(object)) {
+      return;
+    }
+    capture.recordObject(System.nanoTime(), settledSince != null);
+    if (capture.isUnknown()) {
+      release(slot);
+    } else {
+      singles.put(slot, new CapturedObject(object));
+      unknown.remove(slot);
+    }
+  }
+
+  /** Tells the settled captures of a start. Of several times for one start, the earliest counts. */
+  public synchronized void settle(long nanos) {
+    if (settledSince == null || nanos - settledSince < 0) {
+      settledSince = nanos;
+      for (var capture : settled.entrySet()) {
+        capture.getValue().recordStart(nanos);
+        if (capture.getValue().isUnknown()) {
+          release(capture.getKey());
+        }
+      }
+    }
+  }
+
+  /** Tells the settled captures of a stop, after which a new object replaces the last again. */
+  public synchronized void unsettle() {
+    if (settledSince != null) {
+      for (var capture : settled.values()) {
+        capture.recordStop(settledSince);
+      }
+      settledSince = null;
+    }
+  }
+
+  private void release(String slot) {
+    var known = holder;
+    if (singles.remove(slot) != null && known != null) {
+      known.release(slot);
+    }
+  }
+
+  void setHolder(HeldCaptures holder) {
+    this.holder = holder;
+  }
+
+  /** Returns whether a settled capture has seen an object, even if it has none now. */
+  public boolean hasSeenAny(String slot) {
+    return settled.containsKey(slot);
+  }
+
+  /** Returns whether a settled capture has seen several objects for the server's latest start. */
+  public boolean hasSeenSeveral(String slot) {
+    var capture = settled.get(slot);
+    return capture != null && capture.hasSeveral();
+  }
+
+  /** Returns whether a settled capture is unknown, since a further object came after the start. */
+  public boolean isAmbiguous(String slot) {
+    var capture = settled.get(slot);
+    return capture != null && capture.isUnknown();
   }
 
   /**
@@ -161,6 +248,7 @@ public final class CapturedObjects {
 
   /** Records a start at this value of {@link System#nanoTime}, unless the server is running. */
   public synchronized void recordStart(long nanos) {
+    settle(nanos);
     if (!isRunning) {
       isRunning = true;
       startNanos = nanos;
@@ -184,12 +272,19 @@ public final class CapturedObjects {
 
   /** Marks all single objects as those of a stopped server. */
   synchronized void recordStop() {
+    unsettle();
     // After a start that has failed, every object came before the start.
     var start = isRunning ? startNanos : System.nanoTime();
     isRunning = false;
     for (var kept : singles.values()) {
       kept.recordStop(start);
     }
+  }
+
+  /** Returns whether {@code until} has fired for an object that this set did not have. */
+  public boolean hasMissedRemoval(String slot) {
+    var set = sets.get(slot);
+    return set != null && set.hasMissedRemoval();
   }
 
   /** Returns whether the set with this name has an element. */

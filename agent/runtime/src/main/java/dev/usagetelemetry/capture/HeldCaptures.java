@@ -253,6 +253,18 @@ final class HeldCaptures {
     }
   }
 
+  /**
+   * Lets go of an object that is no longer captured. The caller has the lock of the captured
+   * objects, so taking this object's lock could deadlock.
+   */
+  void release(String slot) {
+    var capture = current.get(slot);
+    var hold = capture == null ? null : capture.hold;
+    if (hold != null) {
+      hold.follow(objects, slot);
+    }
+  }
+
   void addPinsTo(List<@Nullable Object> pins) {
     for (var capture : current.values()) {
       var hold = capture.hold;

@@ -35,6 +35,7 @@ public final class Retention {
       var fresh = new HeldCaptures(objects, loaders, jvm);
       var other = byProfile.putIfAbsent(hook.profile(), fresh);
       held = other == null ? fresh : other;
+      objects.setHolder(held);
     }
     held.keep(hook, woven, taken);
   }

@@ -24,6 +24,7 @@ public final class WeakIdentitySet {
   private final ReferenceQueue<Object> cleared = new ReferenceQueue<>();
 
   private boolean full;
+  private boolean hasMissedRemoval;
 
   /** Returns whether the set has overflowed. It then stays empty for good. */
   synchronized boolean isFull() {
@@ -46,7 +47,12 @@ public final class WeakIdentitySet {
 
   public synchronized void remove(Object object) {
     expunge();
-    keys.remove(new Key(object, null));
+    hasMissedRemoval |= keys.remove(new Key(object, null)) == null && !full;
+  }
+
+  /** Returns whether an object was to be removed that the set did not have. */
+  synchronized boolean hasMissedRemoval() {
+    return hasMissedRemoval;
   }
 
   synchronized boolean isEmpty() {

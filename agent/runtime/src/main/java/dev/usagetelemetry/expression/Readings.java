@@ -299,7 +299,7 @@ public final class Readings {
   public boolean lackAllCaptures(List<Expr> expressions) {
     var captures = capturesIn(expressions);
     for (var capture : captures) {
-      if (captured.get(capture) != null) {
+      if (captured.get(capture) != null || captured.isAmbiguous(capture)) {
         return false;
       }
     }
@@ -391,6 +391,8 @@ public final class Readings {
     var why = captured.whyUnknown(capture);
     if (why != null) {
       throw new ReadingFailed(why);
+    } else if (captured.isAmbiguous(capture)) {
+      throw ReadingFailed.withheld("has had a further object since the server started");
     }
   }
 

@@ -46,6 +46,8 @@ public record Hook(
   public enum Effect {
     KEEP_FIRST,
     KEEP_LATEST,
+    /** Keeps the latest object until the server has started, and none if another follows. */
+    KEEP_SETTLED,
     KEEP_ALL,
     DROP,
     COUNT,

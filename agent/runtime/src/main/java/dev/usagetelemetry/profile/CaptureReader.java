@@ -21,7 +21,7 @@ final class CaptureReader {
 
   static final List<String> KEYS =
       List.of("on", "take", "add", "keep", "until", "if", "after", "means", "about");
-  static final List<String> KEEPS = List.of("first", "latest", "all", "count", "peak");
+  static final List<String> KEEPS = List.of("first", "latest", "settled", "all", "count", "peak");
   static final List<String> MEANINGS = List.of("started", "stopping", "configuration");
 
   /**
@@ -140,6 +140,9 @@ final class CaptureReader {
         && (meaning != Meaning.NOTHING
             || (condition != null && condition.kind() == Condition.Kind.COMPLETED))) {
       throw json.error("a counter cannot have \"means\", and cannot wait for a future");
+    }
+    if (effect == Effect.KEEP_SETTLED && meaning != Meaning.NOTHING) {
+      throw json.error("a capture with \"keep\": \"settled\" cannot have \"means\"");
     }
     if (meaning == Meaning.CONFIGURATION && effect != Effect.KEEP_ALL) {
       throw json.error("a configuration needs \"keep\": \"all\": each application has its own");

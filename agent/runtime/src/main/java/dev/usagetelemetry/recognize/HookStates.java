@@ -16,9 +16,15 @@ public final class HookStates {
     if (server.hasPlaced(hook) && hook.counts()) {
       return "in place, and counts";
     } else if (server.hasPlaced(hook)) {
-      return server.hasFired(hook) ? "has fired" : "in place, but " + whyNotTaken(hook);
+      var hasFired = server.hasFired(hook) || hasKeptEarlyObject(hook);
+      return hasFired ? "has fired" : "in place, but " + whyNotTaken(hook);
     }
     return server.missed().contains(hook) ? server.whyMissed(hook) : "its class is not loaded";
+  }
+
+  /** A settled capture also keeps an object that comes before the capture in its {@code after}. */
+  private boolean hasKeptEarlyObject(Hook hook) {
+    return server.captured().hasSeenAny(hook.slot()) && !server.hasCaptured(hook);
   }
 
   /**
@@ -26,7 +32,7 @@ public final class HookStates {
    * the method still runs or was never called.
    */
   private String whyNotTaken(Hook hook) {
-    if (!server.isDue(hook)) {
+    if (!server.isDue(hook) && hook.effect() != Hook.Effect.KEEP_SETTLED) {
       return hook.requiredSlot() + " was not captured before";
     } else if (hook.condition() != null) {
       return "its \"if\" was never met";

@@ -385,6 +385,7 @@ public final class Server {
       return;
     }
     startedAt = nanos;
+    captured.settle(nanos);
     if (!everStarted) {
       firstStartedAt = startedAt;
       captured.loaders().recordFirstStart();
@@ -440,6 +441,7 @@ public final class Server {
    */
   public synchronized void stopping() {
     stopped = true;
+    captured.unsettle();
     var running = loop;
     if (running != null) {
       running.serverStopped();

@@ -48,6 +48,10 @@ public final class Proxies {
 
   private Proxies() {}
 
+  public static boolean includes(Object object) {
+    return IS_PROXY.get(object.getClass());
+  }
+
   /**
    * Throws if {@code type}, an object's class, is a proxy that has inherited the field, which then
    * does not hold the target's value.

@@ -194,13 +194,18 @@ final class SignalHandler implements SignalReceiver {
       return;
     }
     var server = server(hook);
-    if (!server.acceptSignal(hook)) {
+    var isDue = server.acceptSignal(hook);
+    // Settings may be built before main, so a settled capture keeps an object that comes early.
+    if (!isDue && hook.effect() != Hook.Effect.KEEP_SETTLED) {
       return;
     }
     var fields = hook.valueToCapture().fields();
     var taken = fields.isEmpty() ? captured : read(hook, captured, fields);
     server.captured().keep(hook, host, taken);
     retain(hook, server, host, taken);
+    if (!isDue) {
+      return;
+    }
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());

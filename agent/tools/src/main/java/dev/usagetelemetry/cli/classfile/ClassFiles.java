@@ -214,6 +214,14 @@ public final class ClassFiles {
     return withSupers(name).stream().flatMap(shape -> shape.methods().stream());
   }
 
+  /** Returns the types of a class's own and inherited fields, and those of their elements. */
+  public Stream<String> fieldTypes(String name) {
+    return withSupers(name).stream()
+        .flatMap(shape -> shape.fields().values().stream())
+        .map(signature -> Signature.ofField(signature, Map.of()))
+        .flatMap(type -> Stream.of(type.name(), type.lastArgument().name()));
+  }
+
   private List<ClassShape> lookUpwards(String name) {
     var found = new ArrayList<ClassShape>();
     var seen = new HashSet<String>();

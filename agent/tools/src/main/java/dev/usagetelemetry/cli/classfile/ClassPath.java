@@ -138,7 +138,7 @@ public final class ClassPath {
    * as the JVM does, which matters because an executable jar can begin with a shell script.
    */
   private void addArchive(Path file) throws IOException {
-    var jar = new Jar(file.getFileName().toString());
+    var jar = new Jar(file.getFileName().toString(), null);
     try (var zip = new ZipFile(file.toFile())) {
       for (var entry : Collections.list(zip.entries())) {
         try (var in = zip.getInputStream(entry)) {
@@ -150,8 +150,8 @@ public final class ClassPath {
     }
   }
 
-  private void addNested(String path, InputStream content) throws IOException {
-    var jar = new Jar(path.substring(path.lastIndexOf('/') + 1));
+  private void addNested(String path, InputStream content, Jar outer) throws IOException {
+    var jar = new Jar(path.substring(path.lastIndexOf('/') + 1), outer);
     var zip = new ZipInputStream(content);
     for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
       add(entry.getName(), zip, jar);
@@ -164,7 +164,7 @@ public final class ClassPath {
     } else if (isRead(name)) {
       add(name, content.readAllBytes(), jar);
     } else if (isArchive(name)) {
-      addNested(name, content);
+      addNested(name, content, jar);
     }
   }
 

@@ -28,6 +28,15 @@ public final class DeclaredMembers {
   private static final Set<String> CONTAINERS =
       Set.of("java.lang.Iterable", MAP, "scala.collection.Iterable");
 
+  /** Any other {@code Iterable} may run the server's code, as a provider of beans does. */
+  private static final Set<String> COLLECTIONS =
+      Set.of(
+          "java.util.Collection",
+          MAP,
+          "scala.collection.Seq",
+          "scala.collection.Set",
+          "scala.collection.Map");
+
   /**
    * The container types that reading uses up. A profile may read them from a method's result, but
    * not from a field, where the server still needs them.
@@ -79,6 +88,13 @@ public final class DeclaredMembers {
             || CONTAINERS.stream().anyMatch(container -> classes.isA(type.name(), container))
         ? Optional.of(unwrapped(type.lastArgument()))
         : Optional.empty();
+  }
+
+  /** Returns whether a type is an array of objects, a collection or a map. */
+  public boolean isCollectionOfObjects(JavaType type) {
+    return type.isArray()
+        ? !type.lastArgument().isPrimitive()
+        : COLLECTIONS.stream().anyMatch(collection -> classes.isA(type.name(), collection));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Properties;
 import java.util.jar.Attributes;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The manifest and the Maven coordinates of one jar on the class path. Classes from the same jar
@@ -18,7 +19,7 @@ public final class Jar {
    * The placeholder jar for classes that come from a folder, whose future manifest may have any
    * entry.
    */
-  static final Jar NOT_BUILT_YET = new Jar("");
+  static final Jar NOT_BUILT_YET = new Jar("", null);
 
   /**
    * The coordinates from a {@code pom.properties}, which Maven writes into each jar that it builds.
@@ -30,11 +31,22 @@ public final class Jar {
   private static final Pattern RELEASE = Pattern.compile("-v?([0-9]+(\\.[0-9]+)+)");
 
   private final String name;
+  private final @Nullable Jar outer;
   private final Attributes manifest = new Attributes();
   private final List<MavenArtifact> artifacts = new ArrayList<>();
 
-  Jar(String name) {
+  Jar(String name, @Nullable Jar outer) {
     this.name = name;
+    this.outer = outer;
+  }
+
+  /** Returns the war or jar that this jar is nested in, or else this jar. */
+  public Jar outermost() {
+    return outer == null ? this : outer.outermost();
+  }
+
+  public boolean isWar() {
+    return name.endsWith(".war");
   }
 
   void addManifest(Attributes main) {

@@ -3,6 +3,8 @@ package dev.usagetelemetry.cli.init;
 import dev.usagetelemetry.bytecode.MethodCode;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.init.StartSearch.Evidence;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -27,8 +29,16 @@ final class CaptureDraft {
   }
 
   /** Returns the JSON of one capture. {@code moreKeys} is empty, or begins with a comma. */
-  static String of(String name, String place, String moreKeys) {
-    return "\"%s\": { \"on\": \"%s\"%s }".formatted(name, place, moreKeys);
+  static String of(String name, Collection<String> places, String moreKeys) {
+    var quoted = "\"" + String.join("\", \"", places) + "\"";
+    var on = places.size() == 1 ? quoted : "[" + quoted + "]";
+    return "\"%s\": { \"on\": %s%s }".formatted(name, on, moreKeys);
+  }
+
+  /** Captures a class's one object. Without {@code after}, any user of the class would report. */
+  static String settled(String name, String className, boolean needsMain) {
+    var keys = ", \"keep\": \"settled\"" + (needsMain ? ", \"after\": \"main\"" : "");
+    return of(name, List.of("construction of " + className + "(..)"), keys);
   }
 
   /** Returns the JSON for the server's start, and for its stop if {@code check} accepts that. */
@@ -99,20 +109,16 @@ final class CaptureDraft {
   private Optional<String> stop() {
     var methods = start.isReturned() ? new ServerMethods(start.server(), classes) : starter;
     var stops = new StopSearch(methods, start.methodName()).stops();
-    var places =
-        stops.stream().map(stop -> "\"entry of " + ServerMethods.place(stop) + "\"").toList();
+    var places = stops.stream().map(stop -> "entry of " + ServerMethods.place(stop)).toList();
     if (places.isEmpty()) {
       return Optional.empty();
     }
     var isShared =
         stops.stream().anyMatch(methods::isShared)
             && stops.stream().noneMatch(stop -> stop.is(Opcodes.ACC_STATIC));
-    return Optional.of(
-        "%s\"end\": { \"on\": %s, %s\"means\": \"stopping\" }"
-            .formatted(
-                places.size() == 1 ? "" : "// each way to stop the server passes one of these\n",
-                places.size() == 1 ? places.get(0) : "[" + String.join(", ", places) + "]",
-                isShared ? "\"if\": \"this = server\", " : ""));
+    var comment = places.size() == 1 ? "" : "// each way to stop the server passes one of these\n";
+    var keys = (isShared ? ", \"if\": \"this = server\"" : "") + ", \"means\": \"stopping\"";
+    return Optional.of(comment + of("end", places, keys));
   }
 
   /**

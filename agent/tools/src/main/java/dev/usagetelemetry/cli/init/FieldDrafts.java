@@ -22,9 +22,10 @@ final class FieldDrafts {
               + "|.*(hash|code|state|status|timeout|time|millis|nanos|date|key|number| at)"
               + "|.*(passw|secret|seed|salt|token|serial).*");
 
-  /** Matches the words in the name of a size or a limit. */
+  /** Finds a whole word that names a size or a limit. Any other number could be an id. */
   private static final Pattern AMOUNT =
-      Pattern.compile("(max|min|num) .*|.*(size|limit|count|threads|workers|capacity)");
+      Pattern.compile(
+          "^num |(?<![a-z])((max|min)(imum)?|size|limit|count|threads|workers|capacity)(?![a-z])");
 
   /** Matches names that say nothing about the use of a server, which reports only while it runs. */
   private static final Pattern PLUMBING =
@@ -58,6 +59,7 @@ final class FieldDrafts {
   private Optional<DraftedField> setting(ValueSource source, Member member) {
     var type = members.unwrapped(member.type()).name();
     var words = wordsOf(member);
+    var key = source.keyOf(member);
     var isProperty = source.kind() == Kind.SETTINGS || member.name().matches("(is|has|get)[A-Z].*");
     var constants = classes.find(type).map(ClassShape::constants).orElse(List.of());
     var value = "\"" + source.pathOf(member) + "\"";
@@ -66,8 +68,9 @@ final class FieldDrafts {
     } else if (type.matches("boolean|java.lang.Boolean")) {
       value = "\"flag\": " + value;
     } else if (type.matches("int|long|java.lang.(Integer|Long)")
-        && (isProperty || AMOUNT.matcher(words).matches())
-        && !IDENTIFYING_NUMBER.matcher(words).matches()) {
+        && AMOUNT.matcher(words).find()
+        && Stream.of(words, ProfileNames.words(key))
+            .noneMatch(IDENTIFYING_NUMBER.asMatchPredicate())) {
       value = "\"number\": " + value;
     } else if (!constants.isEmpty() && constants.size() <= MAX_TOKENS) {
       value =
@@ -77,18 +80,15 @@ final class FieldDrafts {
     } else {
       return Optional.empty();
     }
-    var key = source.keyOf(member);
     var json = "{ %s, \"about\": \"%s\" }".formatted(value, ProfileNames.words(key));
     return Optional.of(new DraftedField(DraftedField.CONFIGURATION, key, json));
   }
 
   private Optional<DraftedField> count(ValueSource source, Member member) {
     var type = member.type();
-    var hasObjects = members.element(type).isPresent() && !type.lastArgument().isPrimitive();
     // The getters of objects other than the server often compute a collection anew at each call.
-    if (!hasObjects
-        || type.isUnknown()
-        || type.name().matches("java.nio.file.Path|java.util.Properties")
+    if (!members.isCollectionOfObjects(type)
+        || type.name().equals("java.util.Properties")
         || (member.isGetter() && source.kind() != Kind.SERVER)) {
       return Optional.empty();
     }

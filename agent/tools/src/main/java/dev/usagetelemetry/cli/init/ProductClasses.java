@@ -132,6 +132,7 @@ final class ProductClasses {
     return mentions.keySet().stream()
         .filter(name -> holdsSettings(name) || holdsState(name))
         .filter(name -> classes.isConcrete(name) && !mayHaveManyObjects(name))
+        .filter(name -> !mayHoldBuffer(name))
         .sorted(Comparator.comparingDouble(this::score).reversed());
   }
 
@@ -158,6 +159,13 @@ final class ProductClasses {
     return distanceOf(name) <= 1
         || isAnnotated(name, BEAN)
         || (distanceOf(name) < FAR && HOLDS_STATE.matcher(name).matches());
+  }
+
+  /** A held object keeps its direct buffers, even if the JVM runs out of memory for those. */
+  private boolean mayHoldBuffer(String name) {
+    return Stream.concat(Stream.of(name), classes.fieldTypes(name).filter(mentions::containsKey))
+        .flatMap(classes::fieldTypes)
+        .anyMatch(type -> classes.isA(type, "java.nio.Buffer"));
   }
 
   /** Such a class is not captured, because its latest object would not describe the server. */

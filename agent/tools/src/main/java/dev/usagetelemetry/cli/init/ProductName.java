@@ -16,15 +16,19 @@ record ProductName(String id, String name) {
           + "|standalone|uber|web|jar-with-dependencies))+$";
 
   private static final String GENERIC =
-      "server|service|broker|launcher|node|bootstrap|com|org|net|dev|github|apache|eclipse|[a-z]{0,2}";
+      "server|service|broker|launcher|root|node|bootstrap|com|org|net|dev|github|apache|eclipse|[a-z]{0,2}";
 
   static ProductName of(String className, List<String> ownClasses, ClassFiles classes) {
-    var jar = classes.path().jarOf(className);
-    var artifact = new BuildVersion(className, classes).artifact().map(Jar.MavenArtifact::name);
+    var home = classes.path().jarOf(className);
+    var jar = home.outermost();
+    var artifact =
+        jar.equals(home)
+            ? new BuildVersion(className, classes).artifact()
+            : jar.artifacts().stream().filter(any -> jar.artifacts().size() == 1).findAny();
     var simpleName = ProfileNames.simpleName(className).replaceFirst("Kt$", "");
     var id =
         Stream.of(
-                artifact.stream(),
+                artifact.map(Jar.MavenArtifact::name).stream(),
                 Stream.of(jar.baseName()),
                 jar.titles(),
                 Stream.of(simpleName),

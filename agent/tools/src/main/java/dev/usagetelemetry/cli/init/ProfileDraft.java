@@ -6,6 +6,8 @@ import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ClassShape;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,6 +23,8 @@ public final class ProfileDraft {
       """
       // A draft from the class files. Correct the name, delete the fields that you do not need,
       // and describe the others in "about". "members CLASS --classpath JARS" lists more values.
+      // The fields are guesses, since a file may override the object that they read:
+      // change each setting in your server, and run "preview" again.
       {
         "id": "%s",
         "product": "%s",
@@ -34,6 +38,10 @@ public final class ProfileDraft {
         }
       }
       """;
+
+  private static final String LANGUAGE_LAUNCHER =
+      "(clojure|groovy|org\\.(codehaus|apache)\\.groovy|org\\.(jruby|python|jetbrains\\.kotlin)"
+          + "|(scala|dotty)\\.tools|org\\.mozilla\\.javascript|bsh|kawa)\\..*";
 
   private final ClassShape named;
   private final ClassFiles classes;
@@ -67,6 +75,10 @@ public final class ProfileDraft {
       throw new Command.Failed(
           "there is no class " + className + " in the class path" + classes.suggestName(className));
     }
+    if (className.matches(LANGUAGE_LAUNCHER)) {
+      throw new Command.Failed(
+          className + " starts any program of its language: name a class of your own with --class");
+    }
     var frameworks = new Frameworks(classes);
     var isLauncher = frameworks.has(className) && hasMain(className, classes);
     var own = isLauncher ? frameworks.applicationOf(className).orElse(className) : className;
@@ -90,7 +102,7 @@ public final class ProfileDraft {
     var first =
         start
             .map(it -> new CaptureDraft(it, classes).startAndStop())
-            .orElseGet(() -> withoutStartMethod(hasObject, object));
+            .orElseGet(() -> withoutStartMethod(isProgram, hasObject, object));
 
     var sources = new ValueSources(new Product(named.name(), classes)::has, classes);
     var values = new ValuesDraft(first, sources, classes);
@@ -98,7 +110,7 @@ public final class ProfileDraft {
       values.addServer(object, isProgram || start.isEmpty());
     }
     if (isProgram || start.isEmpty()) {
-      values.addObjectsOf(product, name -> start.isEmpty() && mayBeInOtherPrograms(name));
+      values.addObjectsOf(product, first.contains("\"main\": {"));
     }
     var version = new VersionDraft(named, object, new DraftCheck(first, classes)).entry();
     var message =
@@ -154,47 +166,28 @@ public final class ProfileDraft {
    * Returns the captures by which the agent recognizes the product. The agent sees the start of a
    * framework or a port by itself, so {@code main} means the start only if there is neither.
    */
-  private String withoutStartMethod(boolean hasObject, ClassShape object) {
-    var means = runsOnFramework || product.openPort(frameworks) ? "" : CaptureDraft.STARTED;
-    // In Scala and Kotlin, the static main method may only forward to an object.
-    var places =
-        Stream.of(
-                "entry of %s.main(..)",
-                "entry of %s$.main(..)",
-                "entry of %s$Companion.main(..)",
-                "construction of %s$(..)",
-                "construction of %s(..)")
-            .map(place -> place.formatted(named.name()));
-    var main =
-        Stream.concat(quarkusHook.stream(), places)
-            .filter(any -> hasMain || !hasObject)
-            .map(place -> CaptureDraft.of("main", place, means))
-            .filter(this::isAccepted)
-            .limit(1);
-    var server =
-        Stream.of(CaptureDraft.of("server", "construction of " + object.name() + "(..)", ""))
-            .filter(capture -> hasObject && isAccepted(capture));
+  private String withoutStartMethod(boolean isProgram, boolean hasObject, ClassShape object) {
+    var entries = new EntryPoints(named, ownClasses, classes);
+    var places = new LinkedHashSet<String>();
+    entries
+        .initializers()
+        .filter(any -> isProgram || entries.needsContainer())
+        .forEach(places::add);
+    var isShort = runsOnFramework || !places.isEmpty() || product.openPort(frameworks);
+    entries.main(quarkusHook).filter(any -> isProgram).ifPresent(places::add);
+    entries.besideMain().filter(any -> hasMain && isShort).forEach(places::add);
+    var captures = new ArrayList<String>();
+    if (!places.isEmpty()) {
+      captures.add(CaptureDraft.of("main", places, isShort ? "" : CaptureDraft.STARTED));
+    }
+    if (hasObject && isAccepted(CaptureDraft.settled("server", object.name(), false))) {
+      captures.add(CaptureDraft.settled("server", object.name(), !places.isEmpty()));
+    }
     var comment =
-        means.isEmpty() || !hasMain
+        isShort || !hasMain
             ? "// the product has started once its framework is up, or else once its port is open\n"
             : "// it seems to open no port; if it does, delete \"means\", and the agent waits for it\n";
-    return comment
-        + Stream.concat(main, server).reduce((a, b) -> a + ",\n" + b).orElseThrow(this::noCode);
-  }
-
-  /**
-   * Returns whether a class counts only after {@code main}, so that another program that uses it
-   * does not report as this product. A class that may be constructed before {@code main} is exempt.
-   */
-  private boolean mayBeInOtherPrograms(String className) {
-    var runsWithoutMain =
-        classes.has(named.name() + "$")
-            || ownCallsIn("<clinit>").findAny().isPresent()
-            || classes.isA(named.name(), "org.springframework.web.WebApplicationInitializer");
-    return hasMain
-        && !(runsWithoutMain && className.startsWith(Product.packageOf(named.name())))
-        && !named.fields().containsValue("L" + className.replace('.', '/') + ";")
-        && quarkusHook.isEmpty();
+    return comment + captures.stream().reduce((a, b) -> a + ",\n" + b).orElseThrow(this::noCode);
   }
 
   private boolean isAccepted(String captures) {

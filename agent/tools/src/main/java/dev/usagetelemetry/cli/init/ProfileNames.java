@@ -21,6 +21,9 @@ final class ProfileNames {
   private static final Pattern CAPITALS =
       Pattern.compile("^[A-Z]+(?=[A-Z][a-z])|^[A-Z]+(?![a-z])|^[A-Z]");
 
+  /** Matches the hash in a generated name, such as Quarkus's {@code LoginConfig901290292Impl}. */
+  private static final String HASH = "(-\\d+|\\d{4,})Impl|_(?=[a-f]*\\d)[0-9a-f]{7,}|\\d{7,}";
+
   private ProfileNames() {}
 
   /**
@@ -61,10 +64,15 @@ final class ProfileNames {
    * {@code sslMode} for {@code SSLMode}.
    */
   static String key(String name) {
-    var letters = name.replaceAll("[^A-Za-z0-9]", "").replaceFirst("^[0-9]+", "");
+    var letters = name.replaceAll(HASH + "|[^A-Za-z0-9]", "");
+    // The last words say what the value is, so a long key loses its first words.
+    while (letters.length() > MAX_NAME_LENGTH) {
+      letters = letters.replaceFirst(".+?(" + WORD_BOUNDARY + ")|.", "");
+    }
+    letters = letters.replaceFirst("^[0-9]+", "");
     return letters.isEmpty()
         ? "value"
-        : cut(CAPITALS.matcher(letters).replaceFirst(run -> run.group().toLowerCase(Locale.ROOT)));
+        : CAPITALS.matcher(letters).replaceFirst(run -> run.group().toLowerCase(Locale.ROOT));
   }
 
   /**

@@ -13,7 +13,7 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
 
   enum Kind {
     SERVER,
-    /** A configuration object. Any of its numbers is a setting, whatever its name. */
+    /** A configuration object. Any of its getters gives a setting, whatever its name. */
     SETTINGS,
     /** Any other object of one of the product's classes. */
     PART
@@ -34,7 +34,7 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
     var own = ProfileNames.property(member.name());
     var isVague =
         (kind == Kind.PART && path.contains("."))
-            || (kind != Kind.SERVER && own.matches("enabled?|type|mode|size"));
+            || (kind != Kind.SERVER && own.matches("enabled?|type|mode|size|max|min|limit|count"));
     var subject = name.replaceFirst("(?i)(" + ValueSources.SETTINGS + ")$", "");
     return isVague ? ProfileNames.key(subject + ProfileNames.capitalized(own)) : own;
   }

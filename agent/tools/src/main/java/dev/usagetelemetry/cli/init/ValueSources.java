@@ -103,6 +103,10 @@ final class ValueSources {
     }
     members.removeIf(
         it -> !it.name().matches("_?[a-z]\\w*") || ProfileNames.isGenerated(it.name()));
+    // Spring injects a lazy collection as a proxy, whose size() creates the beans.
+    if (classes.mentionedBy(shape.name()).contains("org.springframework.context.annotation.Lazy")) {
+      members.removeIf(it -> it.type().name().startsWith("java.util."));
+    }
     members.sort(Comparator.comparing(member -> !member.isGetter()));
     return members;
   }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,9 +25,6 @@ final class ValuesDraft {
 
   /** Several classes share the fields, because a server may not construct each of the classes. */
   private static final int MAX_CLASSES = 4;
-
-  private static final String LATEST_OBJECT =
-      "// the latest object of each class is read, so keep only classes that have one object\n";
 
   private final ClassFiles classes;
   private final ValueSources sources;
@@ -64,23 +60,22 @@ final class ValuesDraft {
   /**
    * Captures the product's most promising classes, unless the message has enough values.
    *
-   * @param needsMain selects the classes that count only after the capture {@code main}
+   * @param needsMain whether the classes count only after the capture {@code main}
    */
-  void addObjectsOf(ProductClasses product, Predicate<String> needsMain) {
+  void addObjectsOf(ProductClasses product, boolean needsMain) {
     var groups = new ArrayList<List<DraftedField>>();
     var candidates = product.ranked().iterator();
     while (fields.size() < ENOUGH_VALUES && groups.size() < MAX_CLASSES && candidates.hasNext()) {
       var shape = classes.find(candidates.next()).orElseThrow();
       var name = ProfileNames.key(ProfileNames.simpleName(shape.name()));
       var kind = product.holdsSettings(shape.name()) ? Kind.SETTINGS : Kind.PART;
-      var after = needsMain.test(shape.name()) ? ", \"after\": \"main\"" : "";
-      var capture = CaptureDraft.of(name, "construction of " + shape.name() + "(..)", after);
+      var capture = CaptureDraft.settled(name, shape.name(), needsMain);
       var found =
           accepted(sources.from(kind, name, shape), captures() + ",\n" + capture)
               .limit(HANDFUL)
               .toList();
       if (!found.isEmpty()) {
-        captures.add(groups.isEmpty() ? LATEST_OBJECT + capture : capture);
+        captures.add(capture);
         groups.add(found);
       }
     }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.cli.message.MessageSink;
 import tools.jackson.databind.JsonNode;
@@ -51,6 +52,7 @@ public final class ExplainCommand extends AskingCommand {
     MessageSink.fields(answer.at("/message")).forEach(this::row);
     rows(answer.at("/absent"), "absent: ");
     rows(answer.at("/leftOut"), "left out: ");
+    table("Check these captures", answer.path(Answers.WARNINGS));
   }
 
   private void table(String title, JsonNode rows) {

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.cli.server;
 
+import dev.usagetelemetry.cli.classfile.ExecutableJar;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -11,8 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +44,7 @@ final class LaunchClassPath {
     if (places.isEmpty()) {
       places.addAll(entriesOf(variables.getOrDefault("CLASSPATH", ""), directory));
     }
-    List.copyOf(places).forEach(jar -> places.addAll(inManifestOf(jar)));
+    List.copyOf(places).forEach(jar -> places.addAll(ExecutableJar.classPathOf(jar)));
     return places.stream().filter(Files::exists).toList();
   }
 
@@ -104,25 +102,6 @@ final class LaunchClassPath {
       }
     }
     return entries;
-  }
-
-  private static List<Path> inManifestOf(Path jar) {
-    try (var file = new JarFile(jar.toFile())) {
-      var manifest = file.getManifest();
-      var entries =
-          manifest == null
-              ? null
-              : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-      return entries == null || entries.isBlank()
-          ? List.of()
-          : Stream.of(entries.strip().split("\\s+", -1))
-              .map(entry -> jar.toUri().resolve(URI.create(entry)))
-              .filter(address -> "file".equals(address.getScheme()))
-              .map(Path::of)
-              .toList();
-    } catch (IOException | IllegalArgumentException noJar) {
-      return List.of();
-    }
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {

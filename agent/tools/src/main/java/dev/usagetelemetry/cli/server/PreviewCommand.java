@@ -3,6 +3,7 @@ package dev.usagetelemetry.cli.server;
 import static java.util.stream.Collectors.partitioningBy;
 
 import dev.usagetelemetry.attach.AgentState;
+import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.document.VendorFacts;
@@ -141,6 +142,7 @@ public final class PreviewCommand extends Command {
     list(
         "Skipped parts of expressions. Their fields may still have a value:",
         areOperands.getOrDefault(true, List.of()));
+    list("Check these captures:", answer.path(Answers.WARNINGS).properties());
   }
 
   private void list(String title, Collection<Map.Entry<String, JsonNode>> reasons) {

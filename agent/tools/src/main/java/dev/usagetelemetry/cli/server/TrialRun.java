@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.attach.AgentState;
+import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.model.Profile;
@@ -222,6 +223,9 @@ final class TrialRun {
             .filter(each -> each.has("absent") && goal.accepts(each))
             .findFirst();
     answer.set("absent", later.map(each -> AbsentFields.of(entry, each)).orElse(none));
+    later
+        .map(each -> each.get(Answers.WARNINGS))
+        .ifPresent(warnings -> answer.set(Answers.WARNINGS, warnings));
     if (later.isEmpty()) {
       trial.say(
           "The server could not be asked for a second message, so it is unknown which fields are"

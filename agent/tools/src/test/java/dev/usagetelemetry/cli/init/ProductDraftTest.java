@@ -2,8 +2,10 @@ package dev.usagetelemetry.cli.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.Jars;
+import dev.usagetelemetry.cli.CommandRun;
 import dev.usagetelemetry.cli.check.ProfileCheck;
 import dev.usagetelemetry.profile.ProfileReader;
 import java.nio.file.Files;
@@ -23,6 +25,9 @@ class ProductDraftTest {
 
   private static final String MAIN = "public static void main(String[] a) throws Exception";
   private static final String STARTED = "\"means\": \"started\"";
+
+  private static final String SETTLED = "(..)\", \"keep\": \"settled\", \"after\": \"main\"";
+  private static final String LISTENING = MAIN + " { new java.net.ServerSocket(0); }";
 
   private static final String SPRING =
       "package org.springframework.boot; public class SpringApplication { boolean lazy; "
@@ -45,23 +50,21 @@ class ProductDraftTest {
         "package com.acme.app; record ShopProperties(int workers, int port, Boolean tls) {}";
 
     assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
-        .contains(
-            "construction of com.acme.app.ShopProperties(..)\", \"after\": \"main\"",
-            ".workers()",
-            ".tls()")
+        .contains("construction of com.acme.app.ShopProperties" + SETTLED, ".workers()", ".tls()")
         .doesNotContain(STARTED, "springframework", "lazy", ".port");
   }
 
   @Test
   void a_named_settings_class_gives_its_numbers() throws Exception {
-    assertThat(draft("com.acme.ShopConfig", "package com.acme; record ShopConfig(int tills) {}"))
-        .contains("construction of com.acme.ShopConfig(..)", "server.tills()")
+    assertThat(draft("com.acme.ShopConfig", "package com.acme; record ShopConfig(int maxTills) {}"))
+        .contains("construction of com.acme.ShopConfig(..)", "server.maxTills()")
         .doesNotContain(STARTED);
   }
 
   @Test
   void drafts_a_handful_of_many_settings() throws Exception {
-    var settings = "package com.acme.app; class Settings { int a, b, c, d, e, f, g, h, i, j, k; }";
+    var settings =
+        "package com.acme.app; class Settings { int maxA, maxB, maxC, maxD, maxE, maxF, maxG, maxH, maxI; }";
 
     assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings).lines())
         .filteredOn(line -> line.contains("\"number\""))
@@ -87,7 +90,7 @@ class ProductDraftTest {
     var library = "package com.acme.engine; record EngineConfig(int workers) {}";
 
     assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, library))
-        .contains("EngineConfig(..)\", \"after\": \"main\"");
+        .contains("EngineConfig" + SETTLED);
   }
 
   @Test
@@ -124,8 +127,8 @@ class ProductDraftTest {
                 "shop.Run",
                 "package shop; class Run { " + MAIN + " { new com.acme.Options(2); } }",
                 "package com.acme; public record Options(int workers) {}",
-                "package shop.org.json; record JsonConfig(int indent) {}",
-                "package shop.yaml; record YamlConfig(int indent) {}"))
+                "package shop.org.json; record JsonConfig(boolean indent) {}",
+                "package shop.yaml; record YamlConfig(boolean indent) {}"))
         .contains("options.workers()")
         .doesNotContain("indent");
   }
@@ -138,14 +141,146 @@ class ProductDraftTest {
   }
 
   @Test
-  void settings_that_may_be_created_before_main_do_not_wait_for_it() throws Exception {
+  void settings_that_are_created_before_main_do_not_make_the_profile_apply() throws Exception {
     var main =
         "package shop; class Main { static Object o = new ShopConfig(2); "
             + MAIN
             + " { new java.net.ServerSocket(0); } }";
 
-    assertThat(draft("shop.Main", main, "package shop; record ShopConfig(int tills) {}"))
-        .contains("construction of shop.ShopConfig(..)\" }");
+    assertThat(draft("shop.Main", main, "package shop; record ShopConfig(int maxTills) {}"))
+        .contains("construction of shop.ShopConfig" + SETTLED);
+  }
+
+  @Test
+  void each_public_static_method_that_takes_the_arguments_is_an_entry_point() throws Exception {
+    var main =
+        """
+        package shop;
+        class Main {
+          %s
+          public static void serve(boolean daemon, String[] a) {}
+          static void parse(String[] a) {}
+          public static String[] defaults() { return null; }
+        }
+        """;
+
+    assertThat(draft("shop.Main", main.formatted(LISTENING)))
+        .contains(
+            "[\"entry of shop.Main.main(..)\", \"entry of shop.Main.serve(boolean, java.lang.String[])\"]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop.jar, org.springframework.web, WebApplicationInitializer, true",
+    "shop.war, jakarta.servlet, ServletContextListener, true",
+    "shop.war, javax.servlet, ServletContainerInitializer, true",
+    "shop.jar, jakarta.servlet, ServletContextListener, false"
+  })
+  void the_initializer_of_a_war_is_an_entry_point(
+      String file, String home, String type, boolean isEntry) throws Exception {
+    jarName = file;
+    var draft =
+        draft(
+            "shop.Main",
+            "package shop; class Main { " + LISTENING + " }",
+            "package %s; public class %s {}".formatted(home, type),
+            "package shop; class Deployed extends %s.%s {}".formatted(home, type));
+
+    assertThat(draft).contains("entry of shop.Main.main(..)");
+    assertThat(draft.contains("construction of shop.Deployed(..)")).isEqualTo(isEntry);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "int maxThreads, true",
+    "long queue_size, true",
+    "Integer retryCount, true",
+    "int http2MaxStreams, true",
+    "long awsAccount, false",
+    "int serverid, false",
+    "int adminPwd, false",
+    "int discount, false",
+    "int phoneNum, false",
+    "int maxPort, false",
+    "int secretSize, false",
+    "int adminCountry, false",
+    "java.util.Set<String> jobs, true",
+    "'java.util.Map<String, String> jobs', true",
+    "String[] jobs, true",
+    "Iterable<String> jobs, false",
+    "java.util.ServiceLoader<String> jobs, false",
+    "byte[] jobs, false"
+  })
+  void drafts_only_amounts_and_counts_only_collections(String member, boolean isDrafted)
+      throws Exception {
+    var settings = "package com.acme.app; record ShopConfig(" + member + ") {}";
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings).contains("shopConfig."))
+        .isEqualTo(isDrafted);
+  }
+
+  @Test
+  void the_end_of_a_range_of_ports_is_no_amount() throws Exception {
+    var settings =
+        """
+        package com.acme.app;
+        record ShopConfig(PortOptions ports, PoolOptions pool) {}
+        record PortOptions(int max) {}
+        record PoolOptions(int max) {}
+        """;
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
+        .contains("\"poolMax\"")
+        .doesNotContain("ports", "PortOptions");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "{ String data;, true",
+    "{ java.nio.MappedByteBuffer data;, false",
+    "{ java.nio.ByteBuffer[] data;, false",
+    "{ Pages data;, false",
+    "extends Pages {, false"
+  })
+  void captures_no_class_that_holds_a_buffer(String body, boolean isCaptured) throws Exception {
+    var main = "package shop; class Main { Object store = new Store(); " + LISTENING + " }";
+    var store =
+        "package shop; class Store "
+            + body
+            + " int maxEntries; } class Pages { java.nio.ByteBuffer all; }";
+
+    assertThat(draft("shop.Main", main, store).contains("shop.Store(..)")).isEqualTo(isCaptured);
+  }
+
+  @Test
+  void a_war_is_not_named_after_a_jar_inside() throws Exception {
+    jarName = "acme-config-3.1.4.jar";
+    draft("shop.Main", "package shop; class Main { " + LISTENING + " }");
+    var inner = Map.of("WEB-INF/lib/" + jarName, Files.readAllBytes(folder.resolve(jarName)));
+    var war = Jars.write(folder.resolve("bookstore-3.1.4.war"), inner);
+
+    assertThat(ProfileDraft.of("shop.Main", List.of(war))).contains("\"product\": \"Bookstore\"");
+  }
+
+  @Test
+  void refuses_the_launcher_of_a_language() {
+    assertThatThrownBy(
+            () -> draft("clojure.main", "package clojure; class main { " + MAIN + " {} }"))
+        .hasMessageContaining("name a class of your own");
+  }
+
+  @Test
+  void a_jar_gives_its_main_class_and_its_class_path() throws Exception {
+    draft("shop.Main", "package shop; class Main { " + LISTENING + " }");
+    var entries = "Main-Class: shop.Main\nClass-Path: missing.jar shop-1.0.jar\n".getBytes(UTF_8);
+    var jar = Jars.write(folder.resolve("app.jar"), Map.of("META-INF/MANIFEST.MF", entries));
+
+    assertThat(CommandRun.of("init", jar).out())
+        .contains("entry of shop.Main.main(..)", "change each setting");
+    assertThat(CommandRun.of("init", folder.resolve(jarName)).err())
+        .contains("names no main class", "--class");
+    assertThat(CommandRun.of("init", folder.resolve("Main.java")).err()).contains("not a jar");
+    assertThat(CommandRun.of("init", "--class", "shop.Main").exit()).isEqualTo(2);
   }
 
   @ParameterizedTest

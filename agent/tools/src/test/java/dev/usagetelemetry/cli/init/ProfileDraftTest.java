@@ -39,7 +39,7 @@ class ProfileDraftTest {
   @Test
   void drafts_no_accessor_of_a_data_class_twice() throws Exception {
     assertThat(ProfileDraft.of(Depot.class.getName(), List.of(CLASSES)))
-        .contains("server.config().getShelves()")
+        .contains("server.config().getMaxShelves()")
         .doesNotContain("component1", "component2");
   }
 
@@ -188,7 +188,7 @@ class ProfileDraftTest {
   }
 
   /** With the accessors that Kotlin writes for a data class. */
-  record DepotConfig(int getShelves, int component1) {}
+  record DepotConfig(int getMaxShelves, int component1) {}
 
   static final class Worker implements Runnable {
     @Override

@@ -40,6 +40,10 @@ class ProfileNamesTest {
     "TLS, tls",
     "H2Engine, h2Engine",
     "queue2Size, queue2Size",
+    "LoginConfig901290292Impl, loginConfig",
+    "LoginConfig-1290Impl, loginConfig",
+    "Rfc5424Config, rfc5424Config",
+    "QuarkusNessieServerAuthenticationProviderEnabled, serverAuthenticationProviderEnabled",
     "_1, value"
   })
   void derives_a_key_from_any_field_name(String field, String key) {

@@ -1,0 +1,57 @@
+package dev.usagetelemetry.attach;
+
+import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Hook.Effect;
+import dev.usagetelemetry.model.Hook.Meaning;
+import dev.usagetelemetry.model.Profile;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Tells a profile's author which captures the running server does not use as they assume. */
+final class CaptureWarnings {
+
+  private CaptureWarnings() {}
+
+  /** Returns what each doubtful capture has seen and what to do about it, by the capture's name. */
+  static Map<String, String> of(Profile profile, CapturedObjects captured) {
+    var warnings = new LinkedHashMap<String, String>();
+    for (var hook : profile.hooks()) {
+      var warning =
+          hook.effect() == Effect.KEEP_SETTLED
+              ? ofSettled(hook.slot(), captured)
+              : ofSet(hook, captured);
+      if (warning != null) {
+        warnings.put(hook.slot(), warning);
+      }
+    }
+    return warnings;
+  }
+
+  private static @Nullable String ofSettled(String slot, CapturedObjects captured) {
+    var advice =
+        " capture the object that owns the right one, or delete this capture and its fields.";
+    if (captured.isAmbiguous(slot)) {
+      return "has seen several objects, one of them after the start, so its fields are left out."
+          + " Either"
+          + advice;
+    } else if (captured.hasSeenSeveral(slot)) {
+      return "has seen several objects before the start, and reads the last one. If the server"
+          + " also uses the others,"
+          + advice;
+    }
+    return captured.hasSeenAny(slot)
+        ? null
+        : "has seen no object. Delete this capture and its fields, unless another configuration"
+            + " creates the object: one that a request creates does not describe the server.";
+  }
+
+  private static @Nullable String ofSet(Hook hook, CapturedObjects captured) {
+    var hasNoMeans = hook.meaning() == Meaning.NOTHING || hook.meaning() == Meaning.PRESENT;
+    return hook.effect() == Effect.KEEP_ALL && hasNoMeans && captured.hasMissedRemoval(hook.slot())
+        ? "\"until\" has fired for an object that the set did not have, so its count may be wrong."
+            + " If the server removes by name or replaces its objects, count its own collection."
+        : null;
+  }
+}
