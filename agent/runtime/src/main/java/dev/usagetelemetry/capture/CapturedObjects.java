@@ -267,6 +267,9 @@ public final class CapturedObjects {
     for (var kept : singles.values()) {
       kept.forgetOrder();
     }
+    for (var capture : settled.values()) {
+      capture.forgetOrder();
+    }
     recordStart(System.nanoTime());
   }
 

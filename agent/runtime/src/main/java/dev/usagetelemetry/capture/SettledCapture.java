@@ -42,6 +42,11 @@ final class SettledCapture {
     hasObject = false;
   }
 
+  /** Lets the next object replace the old one, even if that came before the last start. */
+  void forgetOrder() {
+    cameBeforeStart = false;
+  }
+
   boolean hasObject() {
     return hasObject;
   }

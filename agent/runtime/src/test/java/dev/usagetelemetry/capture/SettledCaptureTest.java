@@ -129,6 +129,18 @@ class SettledCaptureTest {
     assertUnknown();
   }
 
+  @Test
+  void a_product_that_reloads_behind_a_running_platform_may_build_a_new_object() {
+    capture(4);
+    setRunning(true);
+    setRunning(false);
+
+    captured.recordStartByFirstObject();
+    capture(64);
+
+    assertThat(read("options")).isEqualTo(64);
+  }
+
   private void assertUnknown() {
     assertThatThrownBy(() -> read("options exists", "0"))
         .isInstanceOfSatisfying(ReadingFailed.class, it -> assertThat(it.isWithheld()).isTrue());

@@ -115,9 +115,7 @@ public final class ProfileDraft {
     var version = new VersionDraft(named, object, new DraftCheck(first, classes)).entry();
     var message =
         Stream.concat(version.stream(), values.sections()).collect(Collectors.joining(",\n"));
-    var remark =
-        "// the jar states no version, so give it to \"brand\" with %s\n"
-            .formatted(first.contains(CaptureDraft.STARTED) ? "--set version=" : "--release");
+    var remark = "// the jar states no version, so give it to \"brand\" with --release\n";
     var name = ProductName.of(named.name(), ownClasses, classes);
     return TEMPLATE.formatted(
         name.id(),
