@@ -141,7 +141,8 @@ class ShownOrNotSentIT {
 
       assertThat(process.console())
           .containsOnlyOnce("collects usage data")
-          .contains("INFO: Sending usage telemetry")
+          // The name of the level before the colon depends on the language.
+          .containsPattern("\\S: Sending usage telemetry")
           .doesNotContain("\nSending usage telemetry");
     }
   }
