@@ -156,8 +156,8 @@ class FootprintIT {
 
     // Newer JDKs need more classes of their own for the same work, such as reading a class file.
     var isNewer = Built.jdkFeatureRelease() > 17;
-    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1225 : 1115);
-    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 198 : 176);
+    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1162 : 1115);
+    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 196 : 176);
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }
 
@@ -175,7 +175,7 @@ class FootprintIT {
         counted.classes(),
         counted.metaspaceKb());
 
-    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 248 : 226);
+    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 237 : 226);
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
         .contains("dev.usagetelemetry.framework.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");
