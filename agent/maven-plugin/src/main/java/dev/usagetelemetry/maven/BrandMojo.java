@@ -40,7 +40,7 @@ public final class BrandMojo extends TelemetryMojo {
 
   /**
    * The version that the servers of this release report. The schema names it for the collector, and
-   * a profile without a start sends it unless it reads a version itself.
+   * your own profile sends it unless it reads a version itself.
    */
   @Parameter(defaultValue = "${project.version}")
   private String release;
