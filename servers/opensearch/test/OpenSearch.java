@@ -84,9 +84,8 @@ final class OpenSearch extends LoggedServer {
     return node.user();
   }
 
-  /** The URL of a secured node. */
   String url() {
-    return "https://127.0.0.1:" + node.httpPort();
+    return (security == null ? "http" : "https") + "://127.0.0.1:" + node.httpPort();
   }
 
   SecurityPlugin security() {

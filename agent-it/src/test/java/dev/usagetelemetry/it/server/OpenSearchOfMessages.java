@@ -41,7 +41,7 @@ final class OpenSearchOfMessages {
    * Waits until the administrator can log in, then runs the commands of collector/docs/scaling.md.
    */
   void prepare() throws Exception {
-    var administrator = server.security().administrator(server.url());
+    var administrator = administrator();
     Wait.until(() -> administrator.isServed("/_cluster/health"));
     Files.copy(server.security().authority(), directory.resolve("ca.pem"));
     try (var terminal = new Terminal(directory, Optional.empty())) {
@@ -68,11 +68,18 @@ final class OpenSearchOfMessages {
 
   /** The figures of the page that a collector publishes from it. */
   String figures(String... options) throws Exception {
-    var page = directory.resolve("page-of-opensearch");
-    command("publish", "--min-group=1", "--to", page.toString(), "--from")
+    publish(options);
+    return Files.readString(directory.resolve("page-of-opensearch/figures.json"));
+  }
+
+  JavaCommand.Result publish(String... options) throws Exception {
+    return command("publish", "--min-group=1", "--to=page-of-opensearch", "--from")
         .argument(options)
         .succeed();
-    return Files.readString(page.resolve("figures.json"));
+  }
+
+  HttpUser administrator() throws Exception {
+    return server.security().administrator(server.url());
   }
 
   /** A collector command, run as the user for that command. */
@@ -94,7 +101,7 @@ final class OpenSearchOfMessages {
    * its day. This distribution lacks the module that would delete them; {@link BadDaysIT} has it.
    */
   List<Integer> selectedForDeletion() throws Exception {
-    var administrator = server.security().administrator(server.url());
+    var administrator = administrator();
     var page =
         Files.readString(Built.collectorsManual().resolve("scaling.md"))
             .replace("2026-11-27", LocalDate.now(ZoneOffset.UTC).toString());
@@ -112,7 +119,7 @@ final class OpenSearchOfMessages {
 
   /** All documents of a product. */
   String documents(String product) throws Exception {
-    var administrator = server.security().administrator(server.url());
+    var administrator = administrator();
     administrator.send("POST", "/telemetry-*/_refresh");
     return administrator.send("GET", "/telemetry-" + product + "-*/_search?size=1000");
   }

@@ -115,7 +115,8 @@ class ScaleOutIT {
         .satisfiesExactly(
             byReceipt -> assertThat(byReceipt).isOne(),
             byDay -> assertThat(byDay).isGreaterThanOrEqualTo(nodes),
-            byVersion -> assertThat(byVersion).isOne());
+            byVersion -> assertThat(byVersion).isOne(),
+            byField -> assertThat(byField).isGreaterThanOrEqualTo(3 * AT_A_TIME));
   }
 
   /** Sends messages of a product without ids, each of which counts as a node. */

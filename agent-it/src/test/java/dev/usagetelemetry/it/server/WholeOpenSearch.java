@@ -25,6 +25,10 @@ final class WholeOpenSearch {
     return "opensearch:http://127.0.0.1:" + node.httpPort();
   }
 
+  HttpUser user() {
+    return node.user();
+  }
+
   /** Starts it without waiting. */
   JavaProcess launch() throws IOException {
     var home = Conda.environment("opensearch", "2.19.1").resolve("libexec/opensearch");

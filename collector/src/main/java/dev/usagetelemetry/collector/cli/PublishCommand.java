@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.folder.Scratch;
+import dev.usagetelemetry.collector.opensearch.ClosedIndices;
 import dev.usagetelemetry.collector.opensearch.Cluster;
 import dev.usagetelemetry.collector.opensearch.DocumentReader;
 import dev.usagetelemetry.collector.page.Publication;
@@ -138,6 +139,9 @@ final class PublishCommand implements Callable<Integer> {
    */
   private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy)
       throws Exception {
+    for (var index : ClosedIndices.in(cluster)) {
+      spec.commandLine().getErr().println("publish: the page leaves out the closed index " + index);
+    }
     var folder = Files.createTempDirectory("telemetry");
     try {
       var data = DataFolder.in(folder);

@@ -12,6 +12,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -27,19 +30,30 @@ public final class Cluster {
   private static final int TOO_MANY_REQUESTS = 429;
 
   /**
-   * OpenSearch's error text for too many shards. Despite its status 400, a retry succeeds once
-   * somebody deletes an index.
+   * The words that OpenSearch 2 and 3 share in their error for too many shards, which has no type
+   * of its own. Despite its status 400, a retry succeeds once somebody deletes an index.
    */
-  private static final String SHARD_LIMIT_ERROR = "maximum shards open";
+  private static final String SHARD_LIMIT_ERROR = "shards open";
 
   /** An error that a retry does not fix, such as a wrong password or a missing permission. */
-  public static final class Refusal extends IOException {
+  public static sealed class Refusal extends IOException {
     Refusal(String why) {
       super(why);
     }
   }
 
+  /** The refusal of a request that involves a closed index. */
+  static final class IndexClosed extends Refusal {
+    final String index;
+
+    IndexClosed(String index) {
+      super("the index " + index + " is closed in OpenSearch");
+      this.index = index;
+    }
+  }
+
   private final URI url;
+  private final Duration responseTimeout;
   private final @Nullable String authorization;
   private final HttpClient client;
 
@@ -50,7 +64,12 @@ public final class Cluster {
    * @param credentials {@code USER:PASSWORD}, or null if none are needed
    */
   public Cluster(URI url, @Nullable String credentials, SSLContext trusted) {
+    this(url, credentials, trusted, RESPONSE_TIMEOUT);
+  }
+
+  Cluster(URI url, @Nullable String credentials, SSLContext trusted, Duration responseTimeout) {
     this.url = url;
+    this.responseTimeout = responseTimeout;
     this.authorization =
         credentials == null
             ? null
@@ -69,7 +88,6 @@ public final class Cluster {
   JsonNode post(String path, String json, String list) throws IOException, InterruptedException {
     var request =
         HttpRequest.newBuilder(url.resolve(path))
-            .timeout(RESPONSE_TIMEOUT)
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(json));
     if (authorization != null) {
@@ -89,11 +107,17 @@ public final class Cluster {
    * message for a refused connection or an unknown host.
    */
   private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+    // The timeout of an HttpRequest would end with the headers, and not cover the body
+    // (JDK-8258397).
+    var response = client.sendAsync(request, BodyHandlers.ofByteArray());
     try {
-      return client.send(request, BodyHandlers.ofByteArray());
-    } catch (IOException failure) {
+      return response.get(responseTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException late) {
+      throw new IOException(
+          "OpenSearch cannot be reached at %s: request timed out".formatted(url), late);
+    } catch (ExecutionException failure) {
       var cause = "nothing answers there";
-      for (Throwable each = failure; each != null; each = each.getCause()) {
+      for (var each = failure.getCause(); each != null; each = each.getCause()) {
         if (each instanceof UnresolvedAddressException) {
           cause = "its host name is unknown";
         } else if (each.getMessage() != null) {
@@ -102,6 +126,8 @@ public final class Cluster {
       }
       throw new IOException(
           "OpenSearch cannot be reached at %s: %s".formatted(url, cause), failure);
+    } finally {
+      response.cancel(true); // Closes the connection of an unfinished request.
     }
   }
 
@@ -114,6 +140,8 @@ public final class Cluster {
       throw new IOException(
           "OpenSearch has no room for another index: delete old ones, or raise"
               + " cluster.max_shards_per_node");
+    } else if (error.path("type").asString("").equals("index_closed_exception")) {
+      throw new IndexClosed(error.path("index").asString(""));
     }
     var why =
         "OpenSearch answered %d %s".formatted(status, error.path("type").asString("")).strip();

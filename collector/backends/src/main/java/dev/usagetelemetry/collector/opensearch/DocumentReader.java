@@ -29,7 +29,7 @@ public final class DocumentReader {
    */
   private static final String NO_PARTIAL_RESULTS = "?allow_partial_search_results=false";
 
-  private static final String HITS = "/hits/hits";
+  static final String HITS = "/hits/hits";
 
   /** An aggregation that lists each product with the days on which it has documents. */
   private static final String DAYS =

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,13 +33,14 @@ class OpenSearchResponsesTest {
           new StoredMessage("kafka", new UUID(0, 2), "{}"));
 
   private HttpServer server;
+  private URI url;
   private Cluster cluster;
 
   @BeforeEach
   void start() throws Exception {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.start();
-    var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     cluster = new Cluster(url, null, SSLContext.getDefault());
   }
 
@@ -69,13 +72,16 @@ class OpenSearchResponsesTest {
         .isInstanceOf(NotStored.class);
   }
 
-  @Test
-  void messages_wait_while_the_cluster_has_no_room_for_another_index() {
+  /** The parameter is what OpenSearch 2.19 and 3.8 call the shards. */
+  @ParameterizedTest
+  @ValueSource(strings = {"shards", "LOCAL_ONLY shards"})
+  void messages_wait_while_the_cluster_has_no_room_for_another_index(String shards) {
     var error =
         """
         {"index":{"status":400,"error":{"type":"validation_exception","reason":"Validation Failed: \
-        1: this action would add [2] total shards, but this cluster currently has [1000]/[1000] \
-        maximum shards open;"}}}""";
+        1: this action would add [2] total %1$s, but this cluster currently has [1000]/[1000] \
+        maximum %1$s open;"}}}"""
+            .formatted(shards);
     answer("{\"items\":[" + error + "," + error + "]}");
     assertThatThrownBy(() -> new DocumentWriter(cluster).store(DAY, TWO))
         .isInstanceOf(NotStored.class)
@@ -88,6 +94,23 @@ class OpenSearchResponsesTest {
     answer(body);
     assertThatThrownBy(() -> new DocumentReader(cluster).copy(new DocumentWriter(cluster)))
         .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  @Timeout(60)
+  void messages_wait_if_an_answer_stalls_after_its_headers() throws Exception {
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 100);
+          exchange.getResponseBody().write('{');
+          exchange.getResponseBody().flush();
+        });
+    var impatient = new Cluster(url, null, SSLContext.getDefault(), Duration.ofSeconds(1));
+
+    assertThatThrownBy(() -> new DocumentWriter(impatient).store(DAY, TWO))
+        .isInstanceOf(NotStored.class)
+        .hasMessageEndingWith("timed out");
   }
 
   private void answer(String body) {

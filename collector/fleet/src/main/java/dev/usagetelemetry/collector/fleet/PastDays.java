@@ -44,7 +44,7 @@ public final class PastDays {
       }
       store.begin(today);
     } catch (RefusedRequest | NotStored unstored) {
-      throw new IOException("the fleet could not be stored", unstored);
+      throw new IOException("the fleet could not be stored: " + unstored.getMessage(), unstored);
     }
   }
 
