@@ -141,8 +141,7 @@ public final class Breakdown {
         points.put(cell.label(), new Trend.Day(own, rest, 0));
       } else if (shown.containsKey(cell.label())) {
         // Rounding cannot hide this many nodes. So the line starts from the sum of both groups,
-        // less
-        // the middle between the two multiples of minGroup around the hidden group.
+        // less the middle between the two multiples of minGroup around the hidden group.
         var moved = unnamed.count() % minGroup - minGroup / 2;
         points.put(cell.label(), new Trend.Day(own.plus(moved), rest.plus(-moved), minGroup / 2));
       } else {

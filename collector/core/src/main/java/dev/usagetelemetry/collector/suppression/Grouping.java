@@ -61,12 +61,11 @@ public final class Grouping {
     var groupings = new LinkedHashMap<K, Grouping>();
     days.forEach(
         (day, nodes) -> groupings.put(day, of(rounder.minGroup(), Integer.MAX_VALUE, nodes)));
-    var mostHidden =
-        groupings.values().stream().mapToLong(day -> day.hidden(rounder)).max().orElse(0);
+    var isBlurredLine = groupings.values().stream().anyMatch(day -> day.hidesSomebody(rounder));
     var breakdowns = new LinkedHashMap<K, Breakdown>();
     String blurred = null;
     for (var day : groupings.entrySet()) {
-      var breakdown = day.getValue().breakdown(rounder, mostHidden, blurred);
+      var breakdown = day.getValue().breakdown(rounder, isBlurredLine, blurred);
       blurred = breakdown.blurred().orElse(blurred);
       breakdowns.put(day.getKey(), breakdown);
     }
@@ -80,25 +79,26 @@ public final class Grouping {
    *     preferred if that is needed again
    */
   Breakdown breakdown(Rounder rounder, @Nullable String blurredBefore) {
-    return breakdown(rounder, 0, blurredBefore);
+    return breakdown(rounder, false, blurredBefore);
   }
 
-  private long hidden(Rounder rounder) {
-    return !large.isEmpty() && other.isSmall(rounder.minGroup()) ? other.count() : 0;
+  private boolean hidesSomebody(Rounder rounder) {
+    return !large.isEmpty() && other.isSmall(rounder.minGroup());
   }
 
   /**
    * Returns the publishable counts for a bar chart, or for one day of a chart over time.
    *
-   * @param mostHidden the most nodes that a chart over time hides on any day; 0 for a bar chart
+   * @param isBlurredLine whether this is a chart over time that hides somebody on any of its days
    */
-  private Breakdown breakdown(Rounder rounder, long mostHidden, @Nullable String blurredBefore) {
+  private Breakdown breakdown(
+      Rounder rounder, boolean isBlurredLine, @Nullable String blurredBefore) {
     var shown = new LinkedHashMap<String, Rounded>();
     large.forEach(cell -> shown.put(cell.label(), Rounded.exact(cell.nodes())));
     Cell blurred = null;
     if (other.isEnough(rounder.minGroup())) {
       shown.put(OTHER, Rounded.exact(other.count()));
-    } else if ((mostHidden > 0 || other.count() > 0) && !large.isEmpty()) {
+    } else if ((isBlurredLine || other.count() > 0) && !large.isEmpty()) {
       // The smallest named group is chosen for an approximate count, unless the previous day's
       // choice is about as small. If two groups took turns, each change would reveal the size of
       // the hidden group.
@@ -110,8 +110,8 @@ public final class Grouping {
               .findAny()
               .orElse(smallest);
       var count =
-          mostHidden > 0
-              ? rounder.blurPoint(blurred.members(), other, mostHidden).orElse(null)
+          isBlurredLine
+              ? rounder.blurPoint(blurred.members(), other).orElse(null)
               : rounder.blurBar(blurred.members(), other);
       // A null count removes the group's number, which leaves a gap in its line.
       shown.compute(blurred.label(), (label, exact) -> count);

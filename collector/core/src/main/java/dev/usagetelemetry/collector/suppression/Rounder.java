@@ -90,29 +90,23 @@ record Rounder(int minGroup) {
   }
 
   /**
-   * Returns an approximate node count for a large group's point in a line, which is at most {@code
-   * minGroup} nodes off. It is the sum of both groups, less the middle of a band of sizes that
-   * contains the hidden group. The bands end where the bounds of {@link #blurBar} change too.
-   * Beyond them the result is empty, because a point would reveal the size of a large customer.
-   *
-   * @param mostHidden the most nodes that the chart hides on any day, so that a day that hides
-   *     nobody looks like one that hides a few
+   * Returns an approximate node count for a large group's point in a line. It is the sum of both
+   * groups, less the middle of the band of {@code minGroup} sizes that contains the hidden group. A
+   * wider band would make a steady line jump further when the hidden group leaves its band. The
+   * last band ends where the bounds of {@link #blurBar} change too, and beyond it the result is
+   * empty.
    */
-  Optional<Rounded> blurPoint(Headcount large, Headcount hidden, long mostHidden) {
+  Optional<Rounded> blurPoint(Headcount large, Headcount hidden) {
     var both = large.plus(hidden);
     var step = Math.min(step(both), MAX_CLUSTER_SIZE * minGroup);
     var end = step <= 2L * minGroup ? 2 * step : step;
     if (hidden.count() >= end) {
       return Optional.empty();
     }
-    var width = mostHidden < minGroup ? minGroup : 2L * minGroup;
-    // Clusters of three or more share their bands, so that a change of their average size moves no
-    // line.
-    var start = step <= 2L * minGroup ? 0 : minGroup;
-    var leastHidden = Math.max(0, start + Math.floorDiv(hidden.count() - start, width) * width);
+    var leastHidden = hidden.count() / minGroup * minGroup;
     var most = both.count() - leastHidden;
-    var shown = Math.max(minGroup, most - width / 2);
-    return Optional.of(new Rounded(shown, Math.max(minGroup, most - width + 1), most));
+    var shown = Math.max(minGroup, most - minGroup / 2);
+    return Optional.of(new Rounded(shown, Math.max(minGroup, most - minGroup + 1), most));
   }
 
   Proportion hidden(Rounded whole) {

@@ -34,20 +34,14 @@ public final class Trend {
     var rounder = new Rounder(minGroup);
     var enough = new TreeMap<>(days);
     enough.values().removeIf(day -> !day.with.plus(day.without).isEnough(minGroup));
-    var mostHidden =
-        enough.values().stream()
-            .map(Day::without)
-            .filter(rest -> rest.isSmall(minGroup))
-            .mapToLong(Headcount::count)
-            .max()
-            .orElse(0);
+    var hidesSomebody = enough.values().stream().anyMatch(day -> day.without.isSmall(minGroup));
     var line = new HashMap<LocalDate, Optional<Figure>>();
     Headcount level = null;
     for (var entry : enough.entrySet()) {
       var day = entry.getValue();
       Rounded count = null;
-      if (mostHidden > 0 && day.with.isEnough(minGroup) && !day.without.isEnough(minGroup)) {
-        count = rounder.blurPoint(day.with, day.without, mostHidden).orElse(null);
+      if (hidesSomebody && day.with.isEnough(minGroup) && !day.without.isEnough(minGroup)) {
+        count = rounder.blurPoint(day.with, day.without).orElse(null);
       } else if (day.with.count() == 0 || day.without.count() == 0) {
         count = Rounded.exact(day.with.count());
       } else if (day.with.isEnough(minGroup) && day.error <= minGroup) {

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that nobody can see or compute a group with fewer installations than allowed. */
 class GroupingTest {
@@ -141,17 +143,39 @@ class GroupingTest {
     }
     assertThat(points)
         .as("how many sizes of the hidden customer look alike")
-        .isEqualTo(Map.of("390", 19, "380", 20, "null", 260));
+        .isEqualTo(Map.of("390", 19, "370", 20, "null", 260));
   }
 
   @Test
-  void points_and_gaps_beside_clusters_tell_only_a_wide_band_of_hidden_sizes() {
+  void points_and_gaps_beside_clusters_tell_only_a_band_of_twenty_hidden_sizes() {
     assertThat(sizesAtWhichAPointChanges(1)).containsExactly(20, 40);
-    assertThat(sizesAtWhichAPointChanges(2)).containsExactly(20, 40, 80);
-    assertThat(sizesAtWhichAPointChanges(3)).containsExactly(20, 60);
-    assertThat(sizesAtWhichAPointChanges(4)).containsExactly(20, 60, 80);
-    assertThat(sizesAtWhichAPointChanges(5)).containsExactly(20, 60, 100);
-    assertThat(sizesAtWhichAPointChanges(12)).containsExactly(20, 60, 100);
+    assertThat(sizesAtWhichAPointChanges(2)).containsExactly(20, 40, 60, 80);
+    assertThat(sizesAtWhichAPointChanges(3)).containsExactly(20, 40, 60);
+    assertThat(sizesAtWhichAPointChanges(4)).containsExactly(20, 40, 60, 80);
+    assertThat(sizesAtWhichAPointChanges(5)).containsExactly(20, 40, 60, 80, 100);
+    assertThat(sizesAtWhichAPointChanges(12)).containsExactly(20, 40, 60, 80, 100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 20, 50})
+  void a_steady_line_moves_by_at_most_one_group_whatever_the_hidden_clusters_do(int minGroup) {
+    for (var clusterSize = 1; clusterSize <= 6; clusterSize++) {
+      var steady = new Headcount(4L * minGroup * clusterSize, 4L * minGroup, 4.0 * minGroup);
+      var days = new TreeMap<Integer, Map<String, Headcount>>();
+      for (var hidden = 1; hidden < 6 * minGroup; hidden++) {
+        days.put(hidden, Map.of("steady", steady, "rare", new Headcount(hidden, 1, 1)));
+      }
+
+      var line =
+          new Threshold(minGroup)
+              .breakdowns(days).values().stream()
+                  .flatMap(day -> Stream.ofNullable(day.count("steady")))
+                  .mapToLong(point -> point.number().longValue())
+                  .summaryStatistics();
+
+      assertThat(line.getCount()).isGreaterThan(minGroup);
+      assertThat(line.getMax() - line.getMin()).isLessThanOrEqualTo(minGroup);
+    }
   }
 
   /** Moves ever more nodes of a fleet to a hidden customer, and checks the error of each point. */
@@ -165,7 +189,7 @@ class GroupingTest {
       var point =
           new Threshold(MIN_GROUP).breakdowns(new TreeMap<>(Map.of(1, groups))).get(1).count("a");
       if (point != null) {
-        assertThat(point.number().intValue()).isBetween(nodes - 20, nodes + 20);
+        assertThat(point.number().intValue()).isBetween(nodes - 10, nodes + 10);
       }
       if (hidden > 1 && !before.equals(String.valueOf(point))) {
         sizes.add(hidden);
