@@ -133,7 +133,10 @@ var Charts = (function () {
       : wholePercent(share.percent) + (Number.isFinite(share.atMost) && !isLowerBound ? ' to ' + share.atMost : '') + '%');
     if (chart.kind !== 'SHARES' || row[3] === null) { return text; }
     var sum = short(row[3]) + (row[4] === null ? '' : ' to ' + short(row[4]));
-    return text + (chart.columns[3] === 'sum' ? ', ' + sum + ' in all' : (element.offsetWidth < NARROW ? ',\n' : ', ') + 'estimated ' + sum + ' a day');
+    if (chart.columns[3] === 'sum') { return text + ', ' + sum + ' in all'; }
+    // The users are those of a week, and the uses those of one day, so a weekly job would read "0 a day".
+    if (share.count > 0 && !row[3] && !row[4]) { return text; }
+    return text + (element.offsetWidth < NARROW ? ',\n' : ', ') + 'estimated ' + sum + ' a day';
   }
 
   function bars(chart, versions, element, product) {

@@ -295,6 +295,25 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         .contains("estimated 500 a day");
   }
 
+  @Test
+  void only_a_feature_without_users_reads_0_a_day() throws Exception {
+    var rows =
+        List.of(
+            bar("Weekly", 30, 60).with(figure(0)).with(null),
+            bar("Unused", 0, 60).with(figure(0)).with(null));
+    var columns = List.of("feature", "nodes", "percent", "uses a day", "at most");
+    var chart = new Chart(Chart.FEATURES, "", "", Kind.SHARES, columns, rows);
+
+    assertThat(drawn(chart, "[...element.querySelectorAll('text')].map(text => text.textContent)"))
+        .contains("\"50%\"")
+        .containsOnlyOnce("estimated 0 a day");
+    assertThat(
+            drawn(
+                chart,
+                "[...document.querySelectorAll('[data-table] td:nth-child(4)')].map(cell => cell.textContent)"))
+        .isEqualTo("[\"\",\"0\"]");
+  }
+
   /** Draws a chart, and returns the JSON of an expression about its element or its option. */
   private String drawn(Chart chart, String expression) throws Exception {
     var script =

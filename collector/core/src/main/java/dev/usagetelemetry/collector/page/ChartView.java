@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Threshold;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -166,6 +167,26 @@ record ChartView(
   }
 
   List<Line> lines() {
-    return chart.table().stream().map(row -> new Line(row.texts())).toList();
+    return chart.table().stream().map(this::line).toList();
+  }
+
+  /**
+   * Returns a line of the table. A feature that has users shows no estimate in place of 0 a day.
+   */
+  private Line line(Row row) {
+    var cells = new ArrayList<>(row.texts());
+    var uses = chart.columns().indexOf(Chart.USES_A_DAY);
+    if (chart.kind() == Chart.Kind.SHARES
+        && uses > 0
+        && isPositive(row, 1)
+        && !isPositive(row, uses)) {
+      cells.set(uses, "");
+    }
+    return new Line(cells);
+  }
+
+  private static boolean isPositive(Row row, int column) {
+    var figure = row.figure(column);
+    return figure != null && !figure.isZero();
   }
 }

@@ -37,6 +37,8 @@ public record Chart(
    */
   public static final String FEATURES = "uses:all";
 
+  public static final String USES_A_DAY = "uses a day";
+
   private static final String AT_MOST = "percent at most";
 
   /**

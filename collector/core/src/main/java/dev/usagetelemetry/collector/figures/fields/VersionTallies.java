@@ -116,7 +116,8 @@ public final class VersionTallies {
             field.about(),
             "Share of the nodes that list a version, of the installations that reported %s; a node may list several, or none"
                 .formatted(active.week().words()));
-    var columns = List.of("version", "nodes", "percent", isUses ? "uses a day" : "sum", "at most");
+    var columns =
+        List.of("version", "nodes", "percent", isUses ? Chart.USES_A_DAY : "sum", "at most");
     if (!rows.isEmpty()) {
       charts.add(Chart.ofShares(field.column(), title, words, columns, rows));
     }

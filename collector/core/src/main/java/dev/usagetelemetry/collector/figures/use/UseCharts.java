@@ -46,7 +46,8 @@ public final class UseCharts {
       throws SQLException {
     this.headings = headings;
     this.columns =
-        List.of("feature", reporters.active().among().word(), "percent", "uses a day", "at most");
+        List.of(
+            "feature", reporters.active().among().word(), "percent", Chart.USES_A_DAY, "at most");
     this.threshold = reporters.threshold();
     this.whose = whose(reporters);
     var features =
