@@ -47,7 +47,7 @@ class PrometheusIT {
   private String address = "";
 
   @Test
-  void every_panel_has_data_after_the_first_scrapes() throws Exception {
+  void every_panel_has_each_figure_once_after_the_first_scrapes_of_two_targets() throws Exception {
     var data = temporary.resolve("data");
     var schema = "--schema=" + JobMq.SCHEMA;
     RunningCollector.command("fleet", "--nodes=2400", "--days=" + DAYS, schema, "--to=" + data);
@@ -58,7 +58,7 @@ class PrometheusIT {
         await()
             .atMost(Duration.ofMinutes(3))
             .ignoreExceptions()
-            .until(() -> !ask("usage_telemetry_nodes").isEmpty());
+            .until(() -> ask("usage_telemetry_nodes{product='job-mq'}").size() == 2);
 
         for (var panel :
             JsonMapper.shared().readTree(Path.of("../docs/grafana.json")).path("panels")) {
@@ -67,6 +67,8 @@ class PrometheusIT {
               target
                   .path("expr")
                   .stringValue()
+                  .replace("$job", "usage")
+                  .replace("$instance", "second")
                   .replace("$product", "job-mq")
                   .replace("$field", "version");
           assertThat(target.path("instant").asBoolean(false))
@@ -74,6 +76,7 @@ class PrometheusIT {
               .isTrue();
           var series = ask(query);
           assertThat(series).as(query).isNotEmpty();
+          assertThat(ask("count without (job, instance) (" + query + ") > 1")).as(query).isEmpty();
           if (panel.has("transformations")) {
             assertThat(series.valueStream().map(each -> each.at("/metric/day")).distinct())
                 .as(query)
@@ -308,11 +311,13 @@ class PrometheusIT {
     var rules = Files.readString(Path.of("../docs/recipes/alerts.yml"));
     Files.writeString(temporary.resolve("alerts.yml"), rules.replace("for: 5m", "for: 0s"));
     var ofTheManual = yaml("running.md");
+    // The manual's last job gets a second target with the same figures, as from a second store.
+    var secondStore = "      - {targets: [\"127.0.0.1:8321\"], labels: {instance: second}}\n";
     var file =
         Files.writeString(
             temporary.resolve("prometheus.yml"),
             "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
-                + ofTheManual
+                + (ofTheManual + secondStore)
                     .replace(": 1m", ": 1s")
                     .replace("8321", String.valueOf(collector.port())));
     return new ProcessBuilder(
