@@ -142,7 +142,13 @@ class GreenServicesTest {
     "components, undertow, 2.1.8.Final, ended: Undertow",
     "libraries, Logback, 1.4.14, ended: Logback",
     "libraries, Jackson, 2.9.10, ended: Jackson",
-    "libraries, Jackson, 2.21.4, supported checked:"
+    "libraries, Jackson, 2.18.6, supported checked:",
+    "libraries, Jackson, 2.21.4, supported checked:",
+    "libraries, Jackson, 2.22.0, ended: Jackson",
+    "libraries, Jackson, 2.23.1, supported checked:",
+    "libraries, Jackson, 3.1.8, supported checked:",
+    "libraries, Jackson, 3.2.1, ended: Jackson",
+    "libraries, Jackson, 3.3.1, supported checked:"
   })
   void a_line_that_its_makers_have_ended_needs_no_list(
       String section, String part, String version, String support) throws Exception {
