@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -31,6 +32,12 @@ public final class KafkaClients implements AutoCloseable {
 
   public void createTopic(String name) throws Exception {
     admin.createTopics(List.of(new NewTopic(name, 2, (short) 1))).all().get();
+  }
+
+  /** Creates a topic with the cluster's defaults, and returns its replication factor. */
+  public int replicasOfANewTopic(String name) throws Exception {
+    var topic = new NewTopic(name, Optional.empty(), Optional.empty());
+    return admin.createTopics(List.of(topic)).replicationFactor(name).get();
   }
 
   /** Asks as an old client would: DescribeLogDirs in version 0, which Kafka 4 has removed. */

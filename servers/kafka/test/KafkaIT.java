@@ -58,10 +58,12 @@ public class KafkaIT {
   @Tag("full")
   void reports_separate_broker_and_controller_roles() throws Exception {
     var nodes = Kafka.apart(TestedVersions.newest("kafka"), directory);
+    nodes.get(1).set("default.replication.factor", "3");
     try (var ofController = new Receiver();
         var ofBroker = new Receiver();
         var controller = nodes.get(0).commandWithAgent(SOON + ofController.url()).start();
-        var broker = nodes.get(1).start(SOON + ofBroker.url())) {
+        var broker = nodes.get(1).start(SOON + ofBroker.url());
+        var clients = new KafkaClients(nodes.get(1).bootstrap())) {
       var fromController = ofController.awaitNext(message -> message.at("/gossip").size() == 2);
       var fromBroker = ofBroker.awaitNext(message -> message.at("/gossip").size() == 2);
       assertThat(fromController.at("/cluster/nodeState").asString()).isEqualTo("Leader");
@@ -69,14 +71,14 @@ public class KafkaIT {
       assertThat(fromController.at("/configuration/controllerRole").asBoolean()).isTrue();
       assertThat(fromController.has("persistentSubscriptions")).isFalse();
       var ofBrokers =
-          new String[] {
-            "autoCreateTopics",
-            "defaultReplicationFactor",
-            "enableClassicGroupProtocol",
-            "tieredStorage"
-          };
+          new String[] {"autoCreateTopics", "enableClassicGroupProtocol", "tieredStorage"};
       assertThat(Messages.keys(fromController.at("/configuration"))).doesNotContain(ofBrokers);
-      assertThat(Messages.keys(fromBroker.at("/configuration"))).contains(ofBrokers);
+      assertThat(Messages.keys(fromBroker.at("/configuration")))
+          .contains(ofBrokers)
+          .doesNotContain("defaultReplicationFactor");
+      assertThat(fromController.at("/configuration/defaultReplicationFactor").asInt())
+          .as("the factor that Kafka applies, whatever the broker has set")
+          .isEqualTo(clients.replicasOfANewTopic("orders"));
       assertThat(fromBroker.at("/cluster/nodeState").asString()).isEqualTo("ReadOnlyReplica");
       assertThat(fromBroker.at("/cluster/leaderId"))
           .isEqualTo(fromController.at("/cluster/nodeId"));
