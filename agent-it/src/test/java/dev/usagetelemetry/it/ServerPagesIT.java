@@ -173,8 +173,8 @@ class ServerPagesIT {
             .at("/capture")
             .valueStream()
             .anyMatch(capture -> capture.path("means").asString("").equals("configuration"));
-    return "%s has no switch of its own for usage reports or update checks. Use one of the agent's [ways to opt out](../consent.md#opting-out)%s.\n\n"
-        .formatted(product, hasConfiguration ? ", also in the application's configuration" : "");
+    return "You can [opt out](../consent.md#opting-out) in several ways%s.\n\n"
+        .formatted(hasConfiguration ? ", also in the application's configuration" : "");
   }
 
   private static String oldJava(String id) throws IOException {
