@@ -191,6 +191,16 @@ class BrandIT {
   }
 
   @Test
+  void the_release_does_not_replace_a_version_of_another_type() throws Exception {
+    var profile = profileWith("version").toString();
+    var result = tool.run("brand", "own.jar", "--profile", profile, "--release", "2.0");
+
+    assertThat(result.err()).contains("shop does not report --release");
+    assertThat(new AgentTool(directory, directory.resolve("own.jar")).succeed("dictionary shop"))
+        .contains("| version | true or false |");
+  }
+
+  @Test
   void a_date_as_the_release_is_offered_in_a_form_that_works() throws Exception {
     var profile = profileWith("tls").toString();
     var date = tool.run("brand", "1.jar", "--profile", profile, "--release", "20250223");

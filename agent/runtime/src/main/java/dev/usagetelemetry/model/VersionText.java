@@ -39,7 +39,10 @@ public final class VersionText {
   private static final Pattern DOTTED = Pattern.compile(StringShape.NUMBERS);
 
   private static final String SNAPSHOT = "-SNAPSHOT";
-  private static final Pattern UNRELEASED = Pattern.compile("(?i)snapshot|nightly");
+  private static final Pattern UNRELEASED = Pattern.compile("(?i)(snapshot|nightly)(?!=false)");
+
+  /** Matches a version and the first word of its remark. Later words may be about other things. */
+  private static final Pattern VERSION_AND_LABEL = Pattern.compile("\\s*\\S*\\W*\\S*");
 
   private VersionText() {}
 
@@ -54,7 +57,8 @@ public final class VersionText {
   /** Adds {@code -SNAPSHOT} to the beginning of a text if only the rest shows a snapshot. */
   private static String withMarkOfSnapshot(String kept, String text) {
     var numbers = DOTTED.matcher(kept);
-    if (!UNRELEASED.matcher(text).find()
+    var labeled = VERSION_AND_LABEL.matcher(text);
+    if (!(labeled.lookingAt() && UNRELEASED.matcher(labeled.group()).find())
         || UNRELEASED.matcher(kept).find()
         || kept.contains(BUILD)
         || !numbers.lookingAt()) {

@@ -73,6 +73,10 @@ class VersionTextTest {
           2.5.0-rc.1-Nightly                        | 2.5.0-rc.1-SNAPSHOT
           2.5.0-1-2-3-4-nightly                     | 2.5.0-SNAPSHOT
           2.5.0 (nightly of alice)                  | 2.5.0-SNAPSHOT
+          2.5.0 - main-SNAPSHOT                     | 2.5.0-SNAPSHOT
+          2.5.0 (built with plugin 1.0-SNAPSHOT)    | 2.5.0
+          2.5.0, built on nightly-runner-3          | 2.5.0
+          2.5.0 (snapshot=false)                    | 2.5.0
           2.5.0+build.nightly                       | 2.5.0+build
 
           # remarks

@@ -297,6 +297,7 @@ public final class BrandCommand extends Command {
   /** Returns whether {@code --release} can back up this profile's version: it is the vendor's. */
   private boolean takesRelease(Profile product) {
     return product.rank() == Rank.PRODUCT
+        && (product.isShort() || !BrandWarnings.hasOtherUseForVersion(product))
         && (addedIds.contains(product.id()) || OwnJar.text(Profiles.ADDED + product.id()) != null);
   }
 

@@ -4,6 +4,8 @@ import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.check.ProfileCheck;
 import dev.usagetelemetry.cli.resolve.Finding;
+import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.VersionText;
@@ -84,7 +86,18 @@ final class BrandWarnings {
         .toList();
   }
 
+  /** Returns whether the message's key {@code version} is a section, or a field of another type. */
+  static boolean hasOtherUseForVersion(Profile product) {
+    var entry = product.message().get("version");
+    return entry != null
+        && !(entry instanceof Field field && field.kind() instanceof FieldKind.Version);
+  }
+
   private static String withoutRelease(Profile product) {
+    if (hasOtherUseForVersion(product)) {
+      return "brand: %s does not report --release. To report it, give its field \"version\" the type version."
+          .formatted(product.id());
+    }
     return product.rank() == Profile.Rank.PRODUCT
         ? "brand: the built-in profile %s does not report --release. To report a version if the server states none, use --set version=VERSION."
             .formatted(product.id())
