@@ -1,5 +1,7 @@
 package dev.usagetelemetry.cli.classfile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.profile.ShownText;
 import java.io.ByteArrayInputStream;
@@ -161,6 +163,8 @@ public final class ClassPath {
   private void add(String name, InputStream content, Jar jar) throws IOException {
     if (name.equals(MANIFEST)) {
       jar.addManifest(new Manifest(content).getMainAttributes());
+    } else if (name.equals("WEB-INF/web.xml") || name.equals("META-INF/web-fragment.xml")) {
+      jar.outermost().addWebXml(new String(content.readAllBytes(), UTF_8));
     } else if (isRead(name)) {
       add(name, content.readAllBytes(), jar);
     } else if (isArchive(name)) {

@@ -1,9 +1,11 @@
 package dev.usagetelemetry.cli.classfile;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ public final class Jar {
   private final @Nullable Jar outer;
   private final Attributes manifest = new Attributes();
   private final List<MavenArtifact> artifacts = new ArrayList<>();
+  private final Set<String> wordsOfWebXml = new HashSet<>();
 
   Jar(String name, @Nullable Jar outer) {
     this.name = name;
@@ -59,6 +62,15 @@ public final class Jar {
       artifacts.add(
           new MavenArtifact(path, parts[2], parts[3], entries.getProperty("version", "")));
     }
+  }
+
+  void addWebXml(String xml) {
+    wordsOfWebXml.addAll(List.of(xml.replaceAll("(?s)<!--.*?-->", "").split("[^\\w.$]+")));
+  }
+
+  /** Returns whether this war's {@code web.xml}, or a fragment of that file, names a class. */
+  public boolean registers(String className) {
+    return wordsOfWebXml.contains(className);
   }
 
   public String name() {

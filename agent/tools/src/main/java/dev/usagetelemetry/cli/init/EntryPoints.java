@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record EntryPoints(ClassShape named, List<String> ownClasses, ClassFiles classes) {
 
   private static final String OF_SPRING = ".*\\.(WebApplication|SpringBootServlet)Initializer";
-  private static final String OF_WAR =
-      OF_SPRING + "|.*\\.Servlet(ContainerInitializer|ContextListener)";
+  private static final String OF_WAR = OF_SPRING + "|.*\\.ServletContainerInitializer";
+  private static final String OF_WAR_OR_LISTENER = OF_WAR + "|.*\\.ServletContextListener";
 
   Optional<String> main(Optional<String> quarkusHook) {
     var objects = Stream.of("$(..)", "(..)").map(end -> "construction of " + named.name() + end);
@@ -40,24 +40,36 @@ record EntryPoints(ClassShape named, List<String> ownClasses, ClassFiles classes
   /** Returns the hooks for the classes that a container constructs when it deploys the product. */
   Stream<String> initializers() {
     return ownClasses.stream()
-        .filter(this::isInitializer)
+        .filter(name -> isInitializer(name, OF_WAR_OR_LISTENER))
         .map(name -> "construction of " + name + "(..)")
         .filter(this::isAccepted);
   }
 
   /** The initializers of the vendor's libraries do not count, since other wars have them too. */
-  private boolean isInitializer(String name) {
+  private boolean isInitializer(String name, String typesInWar) {
     var jar = classes.path().jarOf(name);
-    var types = jar.outermost().isWar() ? OF_WAR : OF_SPRING;
+    var types = jar.outermost().isWar() ? typesInWar : OF_SPRING;
     var supers = classes.withSupers(name).stream().flatMap(shape -> shape.supers().stream());
     return (jar.isWar() || !jar.isBuilt() || jar.equals(classes.path().jarOf(named.name())))
         && supers.anyMatch(type -> type.matches(types));
   }
 
-  /** Returns whether nothing but a container starts the product. */
+  /**
+   * Returns whether nothing but a container starts the product, and does so through an initializer.
+   */
   boolean needsContainer() {
     var file = classes.path().jarOf(named.name()).outermost();
-    return file.isWar() ? file.entry("Main-Class").isEmpty() : isInitializer(named.name());
+    return file.isWar()
+        ? file.entry("Main-Class").isEmpty() && ownClasses.stream().anyMatch(this::alwaysRuns)
+        : isInitializer(named.name(), OF_WAR);
+  }
+
+  /** A listener that nothing registers may be optional, so a draft cannot rely on it alone. */
+  private boolean alwaysRuns(String name) {
+    var isRegistered =
+        classes.path().jarOf(name).outermost().registers(name)
+            || classes.find(name).filter(it -> it.isAnnotated(".*\\.WebListener")).isPresent();
+    return isInitializer(name, isRegistered ? OF_WAR_OR_LISTENER : OF_WAR);
   }
 
   private boolean isAccepted(String place) {

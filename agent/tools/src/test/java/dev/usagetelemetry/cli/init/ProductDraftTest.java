@@ -43,6 +43,7 @@ class ProductDraftTest {
 
   private String jarName = "shop-1.0.jar";
   private String manifest = "";
+  private String webXml = "";
 
   @Test
   void a_product_on_a_framework_gets_its_own_settings_and_no_start() throws Exception {
@@ -188,6 +189,28 @@ class ProductDraftTest {
 
     assertThat(draft).contains("entry of shop.Main.main(..)");
     assertThat(draft.contains("construction of shop.Deployed(..)")).isEqualTo(isEntry);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<listener-class> shop.Demo </listener-class>, '', true",
+    "'', @WebListener, true",
+    "<!-- <listener-class>shop.Demo</listener-class> -->, '', false",
+    "'', '', false"
+  })
+  void a_war_depends_on_a_listener_only_if_that_is_registered(
+      String xml, String annotation, boolean isEntry) throws Exception {
+    jarName = "shop.war";
+    webXml = xml;
+    var draft =
+        draft(
+            "shop.ShopConfig",
+            "package shop; record ShopConfig(int maxItems) {} @interface WebListener {}",
+            "package jakarta.servlet; public class ServletContextListener {}",
+            "package shop; %s class Demo extends jakarta.servlet.ServletContextListener {}"
+                .formatted(annotation));
+
+    assertThat(draft.contains("\"after\": \"main\"")).isEqualTo(isEntry);
   }
 
   @ParameterizedTest
@@ -347,6 +370,7 @@ class ProductDraftTest {
     var javac = ToolProvider.getSystemJavaCompiler();
     assertThat(javac.run(null, null, null, arguments.toArray(String[]::new))).isZero();
     var entries = new HashMap<>(Map.of("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8)));
+    entries.put("WEB-INF/web.xml", webXml.getBytes(UTF_8));
     try (var files = Files.walk(classes)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
         entries.put(
