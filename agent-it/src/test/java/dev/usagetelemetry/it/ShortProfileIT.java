@@ -184,8 +184,10 @@ class ShortProfileIT {
         .contains("uptime");
   }
 
-  @Test
-  void a_product_that_reloads_behind_an_open_port_is_obeyed_when_it_opts_out() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"first", "settled"})
+  void a_product_that_reloads_behind_an_open_port_is_obeyed_when_it_opts_out(String keep)
+      throws Exception {
     var program =
         ClientSources.compile(
             Built.jdk(), ".", "short/Reloading.java", directory.resolve("classes"));
@@ -196,9 +198,10 @@ class ShortProfileIT {
           "capture": {
             "engine": { "on": "construction of Engine()" },
             "stop": { "on": "entry of Engine.stop()", "means": "stopping" },
-            "options": { "on": "construction of Options(..)", "keep": "first" } },
+            "options": { "on": "construction of Options(..)", "keep": "%s" } },
           "optOut": { "if": "not options.statistics", "setting": "statistics" } }
-        """);
+        """
+            .formatted(keep));
     var settings = "profiles=reloading.json,first-report=1s,interval=1s,endpoint=" + vendor.url();
     try (var server =
         new JavaCommand(directory).agent(settings).main(program.toString(), "Reloading").start()) {

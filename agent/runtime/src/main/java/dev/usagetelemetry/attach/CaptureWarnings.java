@@ -1,6 +1,7 @@
 package dev.usagetelemetry.attach;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.SettledCapture;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
@@ -20,7 +21,7 @@ final class CaptureWarnings {
     for (var hook : profile.hooks()) {
       var warning =
           hook.effect() == Effect.KEEP_SETTLED
-              ? ofSettled(hook.slot(), captured)
+              ? ofSettled(captured.settled(hook.slot()), profile)
               : ofSet(hook, captured);
       if (warning != null) {
         warnings.put(hook.slot(), warning);
@@ -29,22 +30,34 @@ final class CaptureWarnings {
     return warnings;
   }
 
-  private static @Nullable String ofSettled(String slot, CapturedObjects captured) {
+  private static @Nullable String ofSettled(@Nullable SettledCapture capture, Profile profile) {
     var advice =
         " capture the object that owns the right one, or delete this capture and its fields.";
-    if (captured.isAmbiguous(slot)) {
-      return "has seen several objects, one of them after the start, so its fields are left out."
-          + " Either"
-          + advice;
-    } else if (captured.hasSeenSeveral(slot)) {
-      return "has seen several objects before the start, and reads the last one. If the server"
-          + " also uses the others,"
-          + advice;
-    }
-    return captured.hasSeenAny(slot)
-        ? null
-        : "has seen no object. Delete this capture and its fields, unless another configuration"
-            + " creates the object: one that a request creates does not describe the server.";
+    return switch (capture == null ? SettledCapture.Seen.NOTHING : capture.seen()) {
+      case NOTHING ->
+          "has seen no object. Delete this capture and its fields, unless another configuration"
+              + " creates the object: one that a request creates does not describe the server.";
+      case ONE -> null;
+      case ONE_AFTER_START ->
+          startsAtAnEntry(profile)
+              ? null
+              : "has seen no object before the start, and reads a later one. If a request has"
+                  + " created it, delete this capture and its fields.";
+      case SEVERAL_BEFORE_START ->
+          "has seen several objects before the start, and reads the last one. If the server"
+              + " also uses the others,"
+              + advice;
+      case FURTHER_AFTER_START ->
+          "has seen several objects, one of them after the start, so its fields are left out."
+              + " Either"
+              + advice;
+    };
+  }
+
+  /** A server that starts at the entry of a method such as {@code main} builds everything later. */
+  private static boolean startsAtAnEntry(Profile profile) {
+    return profile.hooks().stream()
+        .anyMatch(hook -> hook.meaning() == Meaning.STARTED && hook.point() == Hook.Point.ENTRY);
   }
 
   private static @Nullable String ofSet(Hook hook, CapturedObjects captured) {

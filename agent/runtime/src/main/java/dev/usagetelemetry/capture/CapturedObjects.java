@@ -142,22 +142,29 @@ public final class CapturedObjects {
       }
       unknown.remove(hook.slot());
     } else if (effect == Effect.KEEP_SETTLED) {
-      if (!Proxies.includes(object)) {
-        keepSettled(hook.slot(), object);
-      }
+      keepSettled(hook.slot(), object);
     } else if (ofRunningServer(hook.slot()) == null) {
       singles.put(hook.slot(), new CapturedObject(object));
     }
   }
 
-  private synchronized void keepSettled(String slot, Object object) {
+  /** Stores the object of a settled capture, without taking its class for the server's. */
+  public void keepSettled(String slot, Object object) {
+    // Looks for a proxy outside the lock, since that may ask the server's class loader.
+    keepSettled(slot, object, Proxies.includes(object));
+  }
+
+  private synchronized void keepSettled(String slot, Object object, boolean isProxy) {
     var capture = settled.get(slot);
     if (capture == null) {
       capture = new SettledCapture();
       settled.put(slot, capture);
     }
     var kept = singles.get(slot);
-    if (capture.hasObject() && kept != null && kept.isSameAs(object)) {
+    if (isProxy) {
+      capture.recordProxy();
+      return;
+    } else if (capture.hasObject(settledSince != null) && kept != null && kept.isSameAs(object)) {
       return;
     }
     capture.recordObject(System.nanoTime(), settledSince != null);
@@ -203,15 +210,9 @@ public final class CapturedObjects {
     this.holder = holder;
   }
 
-  /** Returns whether a settled capture has seen an object, even if it has none now. */
-  public boolean hasSeenAny(String slot) {
-    return settled.containsKey(slot);
-  }
-
-  /** Returns whether a settled capture has seen several objects for the server's latest start. */
-  public boolean hasSeenSeveral(String slot) {
-    var capture = settled.get(slot);
-    return capture != null && capture.hasSeveral();
+  /** Returns what a settled capture has seen; null for nothing, and for any other capture. */
+  public @Nullable SettledCapture settled(String slot) {
+    return settled.get(slot);
   }
 
   /** Returns whether a settled capture is unknown, since a further object came after the start. */
@@ -456,7 +457,7 @@ public final class CapturedObjects {
   }
 
   /** Returns the single object under this name, without noting that it was seen. */
-  @Nullable Object peek(String slot) {
+  public @Nullable Object peek(String slot) {
     var kept = singles.get(slot);
     return kept == null ? null : kept.peek();
   }

@@ -8,54 +8,71 @@ package dev.usagetelemetry.capture;
  * <p>Times are values of {@link System#nanoTime}. The lock of {@link CapturedObjects} guards all
  * changes.
  */
-final class SettledCapture {
+public final class SettledCapture {
 
-  /** False if the next object is the first one of a server that starts again. */
-  private boolean hasObject;
+  /** What the capture has seen for the server's latest start, apart from proxies. */
+  public enum Seen {
+    NOTHING,
+    ONE,
+    ONE_AFTER_START,
+    SEVERAL_BEFORE_START,
+    FURTHER_AFTER_START
+  }
 
-  private boolean cameBeforeStart;
+  private boolean hasObjectSinceStop;
+  private boolean cameBeforeLastStart;
   private long firstAt;
   private long latestAt;
-  private volatile boolean hasSeveral;
-  private volatile boolean isUnknown;
+  private volatile Seen seen = Seen.NOTHING;
+  private volatile boolean hasSeenProxy;
 
   /** Records the first object for a start, or one that differs from the object that is kept. */
   void recordObject(long now, boolean hasStarted) {
-    hasSeveral = hasObject;
-    isUnknown = hasObject && hasStarted;
-    latestAt = now;
-    if (!hasObject) {
-      hasObject = true;
+    if (hasObject(hasStarted)) {
+      seen = hasStarted ? Seen.FURTHER_AFTER_START : Seen.SEVERAL_BEFORE_START;
+    } else {
+      seen = hasStarted ? Seen.ONE_AFTER_START : Seen.ONE;
       firstAt = now;
     }
+    latestAt = now;
+    hasObjectSinceStop = true;
+  }
+
+  void recordProxy() {
+    hasSeenProxy = true;
   }
 
   /** Records a start, which may lie in the past: an open port counts only after some seconds. */
   void recordStart(long startedAt) {
-    // A server that builds this object before its start, and has built no new one, uses the old.
-    hasObject |= cameBeforeStart;
-    isUnknown |= hasSeveral && latestAt - startedAt > 0;
+    if (seen == Seen.SEVERAL_BEFORE_START && latestAt - startedAt > 0) {
+      seen = Seen.FURTHER_AFTER_START;
+    }
   }
 
   void recordStop(long startedAt) {
-    cameBeforeStart = hasObject && firstAt - startedAt <= 0;
-    hasObject = false;
+    cameBeforeLastStart = hasObject(true) && firstAt - startedAt <= 0;
+    hasObjectSinceStop = false;
   }
 
   /** Lets the next object replace the old one, even if that came before the last start. */
   void forgetOrder() {
-    cameBeforeStart = false;
+    cameBeforeLastStart = false;
   }
 
-  boolean hasObject() {
-    return hasObject;
+  /** A server that builds its object before its start, and has built no new one, uses the old. */
+  boolean hasObject(boolean hasStarted) {
+    return hasObjectSinceStop || (hasStarted && cameBeforeLastStart);
   }
 
-  boolean hasSeveral() {
-    return hasSeveral;
+  public Seen seen() {
+    return seen;
   }
 
-  boolean isUnknown() {
-    return isUnknown;
+  public boolean hasSeenProxy() {
+    return hasSeenProxy;
+  }
+
+  public boolean isUnknown() {
+    return seen == Seen.FURTHER_AFTER_START;
   }
 }

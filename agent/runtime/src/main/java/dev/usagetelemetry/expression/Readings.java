@@ -299,11 +299,22 @@ public final class Readings {
   public boolean lackAllCaptures(List<Expr> expressions) {
     var captures = capturesIn(expressions);
     for (var capture : captures) {
-      if (captured.get(capture) != null || captured.isAmbiguous(capture)) {
+      if (captured.get(capture) != null) {
         return false;
       }
     }
     return !captures.isEmpty();
+  }
+
+  /** Returns whether the expressions use a settled capture that has not kept an object it saw. */
+  public boolean havePassedOverAnObject(List<Expr> expressions) {
+    for (var capture : capturesIn(expressions)) {
+      var settled = captured.settled(capture);
+      if (settled != null && (settled.isUnknown() || settled.hasSeenProxy())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Set<String> capturesIn(List<Expr> expressions) {

@@ -24,7 +24,7 @@ public final class HookStates {
 
   /** A settled capture also keeps an object that comes before the capture in its {@code after}. */
   private boolean hasKeptEarlyObject(Hook hook) {
-    return server.captured().hasSeenAny(hook.slot()) && !server.hasCaptured(hook);
+    return server.captured().settled(hook.slot()) != null && !server.hasCaptured(hook);
   }
 
   /**

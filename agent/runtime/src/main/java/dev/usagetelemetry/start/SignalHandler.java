@@ -194,6 +194,7 @@ final class SignalHandler implements SignalReceiver {
       return;
     }
     var server = server(hook);
+    var isFirst = !server.hasCaptured(hook);
     var isDue = server.acceptSignal(hook);
     // Settings may be built before main, so a settled capture keeps an object that comes early.
     if (!isDue && hook.effect() != Hook.Effect.KEEP_SETTLED) {
@@ -201,10 +202,17 @@ final class SignalHandler implements SignalReceiver {
     }
     var fields = hook.valueToCapture().fields();
     var taken = fields.isEmpty() ? captured : read(hook, captured, fields);
+    if (!isDue) {
+      // This JVM may be a stranger's, so the early object is not held yet.
+      if (taken != null) {
+        server.captured().keepSettled(hook.slot(), taken);
+      }
+      return;
+    }
     server.captured().keep(hook, host, taken);
     retain(hook, server, host, taken);
-    if (!isDue) {
-      return;
+    if (isFirst) {
+      retainEarlyObjects(hook, server, host);
     }
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {
@@ -229,6 +237,15 @@ final class SignalHandler implements SignalReceiver {
       updateRetention(server);
     }
     updateShortProfiles(hook, server);
+  }
+
+  /** Holds the objects that settled captures have kept while they waited for this hook. */
+  private void retainEarlyObjects(Hook awaited, Server server, Class<?> host) {
+    for (var hook : server.placedHooks()) {
+      if (hook.effect() == Hook.Effect.KEEP_SETTLED && hook.requiredSlot().equals(awaited.slot())) {
+        retain(hook, server, host, server.captured().peek(hook.slot()));
+      }
+    }
   }
 
   /** Lets the products of short profiles start or stop with the server whose hook has fired. */

@@ -42,7 +42,8 @@ final class Switches {
 
   /**
    * By product, whether its telemetry switch has ever been read. False means that all attempts so
-   * far have failed, at least one of them while the product ran.
+   * far have failed, at least one of them while the product ran, or that the switch has since moved
+   * to an object that the agent does not have.
    */
   private final Map<String, Boolean> wasSwitchRead = new HashMap<>();
 
@@ -87,6 +88,11 @@ final class Switches {
     var profile = profileOf(server);
     var readings = new ServerReaders(context, server).readings(profile, false).withCurrentFiles();
     var condition = profile.optOut();
+    var isInDoubt = readings.havePassedOverAnObject(condition);
+    if (isInDoubt) {
+      // That object may say no, so an earlier yes must not count once the product has stopped.
+      wasSwitchRead.put(server.profile(), false);
+    }
     Callable<Boolean> reading =
         () -> {
           if (readings.holds(condition)) {
@@ -96,6 +102,8 @@ final class Switches {
         };
     if (optedOut.contains(profile.id()) || switches.read(profile.id() + ".optOut", reading)) {
       return true;
+    } else if (isInDoubt) {
+      throw new ReadingFailed("may be in a proxy or a further object, which only \"latest\" keeps");
     } else if (!server.isRunning() && readings.lackAllCaptures(condition)) {
       // Treat the switch as unreadable: a condition such as "options exists and options.quiet" is
       // also false before the agent has seen the options.

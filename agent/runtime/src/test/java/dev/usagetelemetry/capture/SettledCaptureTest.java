@@ -32,7 +32,8 @@ class SettledCaptureTest {
     setRunning(true);
 
     assertThat(read("options")).isEqualTo(64);
-    assertThat(captured.hasSeenSeveral("options")).isTrue();
+    assertThat(captured.settled("options").seen())
+        .isEqualTo(SettledCapture.Seen.SEVERAL_BEFORE_START);
   }
 
   @Test
@@ -76,7 +77,7 @@ class SettledCaptureTest {
             (proxy, method, arguments) -> null));
 
     assertThat(read("options")).isSameAs(options);
-    assertThat(captured.hasSeenSeveral("options")).isFalse();
+    assertThat(captured.settled("options").seen()).isEqualTo(SettledCapture.Seen.ONE);
   }
 
   @Test
@@ -98,7 +99,7 @@ class SettledCaptureTest {
     setRunning(true);
 
     assertThat(read("options")).isEqualTo(32);
-    assertThat(captured.hasSeenSeveral("options")).isFalse();
+    assertThat(captured.settled("options").seen()).isEqualTo(SettledCapture.Seen.ONE);
   }
 
   @Test

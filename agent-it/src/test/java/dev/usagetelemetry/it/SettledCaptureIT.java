@@ -1,0 +1,114 @@
+package dev.usagetelemetry.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A capture with {@code "keep": "settled"} in a running JVM, whose product has its own switch. */
+@Tag("full")
+class SettledCaptureIT {
+
+  private static final String HELD_BACK = "which counts as opted out:";
+
+  @TempDir Path directory;
+
+  @AutoClose private final Receiver vendor = new Receiver();
+
+  SettledCaptureIT() throws IOException {}
+
+  @Test
+  void a_further_object_holds_back_the_hosts_messages_even_after_the_products_stop()
+      throws Exception {
+    try (var kiosk = start()) {
+      kiosk.say("open on start");
+      vendor.awaitAny();
+
+      kiosk.say("off stop");
+      kiosk.awaitOnConsole("did stop");
+
+      // One message may have been made between the two words.
+      Wait.until(() -> kiosk.console().split(HELD_BACK, -1).length > 3);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on generated-off open start", "generated-off open start"})
+  void nothing_is_sent_if_the_switch_may_be_in_a_proxy(String words) throws Exception {
+    try (var kiosk = start()) {
+      kiosk.say(words);
+
+      kiosk.awaitOnConsole("may be in a proxy");
+      kiosk.awaitOnConsole(HELD_BACK);
+      assertThat(vendor.bodies()).isEmpty();
+    }
+  }
+
+  @Test
+  void an_early_object_is_held_only_once_the_product_runs() throws Exception {
+    try (var kiosk = start()) {
+      kiosk.say("on collect");
+      kiosk.awaitOnConsole("options are gone");
+
+      kiosk.say("on start collect");
+      kiosk.awaitOnConsole("options are alive");
+    }
+  }
+
+  @Test
+  void explain_names_a_capture_whose_only_object_came_after_the_start() throws Exception {
+    try (var kiosk = start()) {
+      kiosk.say("start on");
+      kiosk.awaitOnConsole("did on");
+      vendor.awaitAny();
+
+      var answer = AgentTool.in(directory).run("explain", kiosk.pidOfJvm());
+      assertThat(answer.out() + answer.err())
+          .containsPattern("options:? +has seen no object before the start");
+    }
+  }
+
+  private JavaProcess start() throws Exception {
+    var program =
+        ClientSources.compile(Built.jdk(), ".", "short/Kiosk.java", directory.resolve("classes"));
+    var profiles = Files.createDirectory(directory.resolve("profiles"));
+    Files.writeString(
+        profiles.resolve("kiosk.json"),
+        """
+        { "id": "kiosk", "product": "Kiosk", "message": {},
+          "capture": { "open": { "on": "exit of Kiosk.open()", "means": "started" } } }
+        """);
+    Files.writeString(
+        profiles.resolve("engine.json"),
+        """
+        { "id": "engine", "product": "Engine", "message": {},
+          "capture": {
+            "engine": { "on": "exit of Engine.start()", "means": "started" },
+            "stop": { "on": "entry of Engine.stop()", "means": "stopping" },
+            "options": { "on": "construction of Options(..)", "keep": "settled", "after": "engine" } },
+          "optOut": { "if": "options exists and not options.isStatistics()",
+            "setting": "statistics", "wholeJvm": true } }
+        """);
+    var settings = "profiles=profiles,first-report=1s,interval=1s,endpoint=" + vendor.url();
+    // With this much room, no garbage collection comes before the test asks for one.
+    return new JavaCommand(directory)
+        .option("-Xmn128m")
+        .agent(settings)
+        .main(program.toString(), "Kiosk")
+        .start();
+  }
+}
