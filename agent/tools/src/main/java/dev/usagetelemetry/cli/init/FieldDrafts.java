@@ -48,6 +48,8 @@ final class FieldDrafts {
   Stream<DraftedField> of(ValueSource source) {
     return source.members().stream()
         .filter(member -> !PLUMBING.matcher(wordsOf(member)).matches())
+        // An atomic flag holds the state of the moment, even if it is named like a setting.
+        .filter(member -> !member.type().name().endsWith(".AtomicBoolean"))
         // A primitive has a value even if the operator has set nothing.
         .sorted(
             Comparator.comparing((Member member) -> !member.type().isPrimitive())

@@ -13,7 +13,7 @@ record ProductName(String id, String name) {
   /** Matches the last words of an artifact's name that only say how the product is packaged. */
   private static final String PACKAGING =
       "(_[23](\\.\\d+)?|(^|-)(all|app|application|boot|core|dist|exec|fat|main|shaded"
-          + "|standalone|uber|web|jar-with-dependencies))+$";
+          + "|standalone|uber|war|web(app)?|jar-with-dependencies))+$";
 
   private static final String GENERIC =
       "server|service|broker|launcher|root|node|bootstrap|com|org|net|dev|github|apache|eclipse|[a-z]{0,2}";

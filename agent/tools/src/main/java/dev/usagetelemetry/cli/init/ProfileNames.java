@@ -92,8 +92,9 @@ final class ProfileNames {
     return withoutPrefix(method).replaceAll(WORD_BOUNDARY, " ").toLowerCase(Locale.ROOT);
   }
 
-  private static String withoutPrefix(String method) {
-    return method.replaceFirst("^(is|has|get|list)(?![a-z])", "");
+  /** Removes a getter's verb, and the {@code m_} with which some code styles mark a field. */
+  private static String withoutPrefix(String member) {
+    return member.replaceFirst("^(m_)?((is|has|get|list)(?![a-z]))?", "");
   }
 
   private static String cut(String text) {

@@ -243,6 +243,19 @@ class ProductDraftTest {
   }
 
   @Test
+  void an_atomic_flag_is_no_setting() throws Exception {
+    var settings =
+        """
+        package com.acme.app;
+        record ShopConfig(boolean tls, java.util.concurrent.atomic.AtomicBoolean enabled) {}
+        """;
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
+        .contains("shopConfig.tls()")
+        .doesNotContain("enabled");
+  }
+
+  @Test
   void the_end_of_a_range_of_ports_is_no_amount() throws Exception {
     var settings =
         """
@@ -346,6 +359,8 @@ class ProductDraftTest {
     "hsqldb.jar, Standard runtime, hsqldb, Hsqldb",
     "jobmq-server_2.13-1.6.9.jar, , jobmq-server, JobMQ Server",
     "jobmq-web-10.0-SNAPSHOT-all.jar, , jobmq, JobMQ",
+    "jobmq-war-2.1.war, , jobmq, JobMQ",
+    "jobmq-webapp-2.1.war, , jobmq, JobMQ",
     "app.jar, Order Desk, order-desk, Order Desk",
     "server.jar, ${project.name}, acme, Acme"
   })

@@ -27,10 +27,12 @@ class ProfileNamesTest {
     "isTlsEnabled, tlsEnabled, tls enabled",
     "getMaxUsers2, maxUsers2, max users2",
     "getSSLMode, sslMode, ssl mode",
+    "m_isClustered, clustered, clustered",
+    "m_issueLimit, issueLimit, issue limit",
   })
-  void derives_a_key_and_a_description_from_a_getter(String method, String key, String words) {
-    assertThat(ProfileNames.property(method)).isEqualTo(key);
-    assertThat(ProfileNames.words(method)).isEqualTo(words);
+  void derives_a_key_and_a_description_from_a_member(String member, String key, String words) {
+    assertThat(ProfileNames.property(member)).isEqualTo(key);
+    assertThat(ProfileNames.words(member)).isEqualTo(words);
   }
 
   @ParameterizedTest
