@@ -35,14 +35,14 @@ final class CaptureWarnings {
         " capture the object that owns the right one, or delete this capture and its fields.";
     return switch (capture == null ? SettledCapture.Seen.NOTHING : capture.seen()) {
       case NOTHING ->
-          "has seen no object. Delete this capture and its fields, unless another configuration"
-              + " creates the object: one that a request creates does not describe the server.";
+          "has seen no object. Delete this capture and its fields, unless it is a lazy bean or needs"
+              + " another configuration: the object of one request does not describe the server.";
       case ONE -> null;
       case ONE_AFTER_START ->
           startsAtAnEntry(profile)
               ? null
-              : "has seen no object before the start, and reads a later one. If a request has"
-                  + " created it, delete this capture and its fields.";
+              : "has seen no object before the start, and reads a later one. If it belongs to"
+                  + " one request, delete this capture and its fields.";
       case SEVERAL_BEFORE_START ->
           "has seen several objects before the start, and reads the last one. If the server"
               + " also uses the others,"

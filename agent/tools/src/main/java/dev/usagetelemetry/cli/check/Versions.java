@@ -46,7 +46,10 @@ final class Versions {
     for (var version : places.entrySet()) {
       var classes = ClassFiles.in(version.getValue());
       if (classes.isEmpty()) {
-        throw new Command.Failed("no class files in " + version.getKey());
+        throw new Command.Failed(
+            "no class files in "
+                + version.getKey()
+                + ": name all of the server's jars, or their folder");
       }
       read.put(version.getKey(), classes);
     }
