@@ -163,6 +163,21 @@ class ReleasedKeysIT {
     }
   }
 
+  @Test
+  void a_settled_capture_still_reads_only_the_last_object_before_the_start() throws Exception {
+    var folder = Built.releasedFiles().resolve("1.5.0/depot");
+    var settings = "first-report=1s,profiles=" + folder.resolve("depot.json");
+    try (var receiver = new Receiver();
+        var depot =
+            new JavaCommand(directory)
+                .argument(folder.resolve("Depot.java").toString())
+                .agent(settings + ",endpoint=" + receiver.url())
+                .start()) {
+      assertThat(receiver.awaitAny().path("configuration")).hasToString("{\"maxShelves\":12}");
+      assertThat(depot.console()).contains("usage data about Depot");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"spring-boot", "quarkus", "micronaut"})
   void a_vendors_copy_of_a_frameworks_profile_is_still_accepted(String id) throws Exception {
@@ -174,7 +189,7 @@ class ReleasedKeysIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0"})
+  @ValueSource(strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0"})
   void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
       assertThat(parameters(Built.releasedFiles().resolve(release).resolve("plugin.xml")))
