@@ -33,6 +33,10 @@ public final class ClassPath {
   private static final String PROPERTIES = ".properties";
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
+  /** The endings of the files that tell a servlet container which classes to construct. */
+  private static final List<String> WEB_REGISTRATIONS =
+      List.of("/web.xml", "/web-fragment.xml", ".ServletContainerInitializer");
+
   /** A small share of the heap, because {@code check} holds several versions at once. */
   private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 12;
 
@@ -163,8 +167,8 @@ public final class ClassPath {
   private void add(String name, InputStream content, Jar jar) throws IOException {
     if (name.equals(MANIFEST)) {
       jar.addManifest(new Manifest(content).getMainAttributes());
-    } else if (name.equals("WEB-INF/web.xml") || name.equals("META-INF/web-fragment.xml")) {
-      jar.outermost().addWebXml(new String(content.readAllBytes(), UTF_8));
+    } else if (WEB_REGISTRATIONS.stream().anyMatch(name::endsWith)) {
+      jar.outermost().addWebRegistrations(new String(content.readAllBytes(), UTF_8));
     } else if (isRead(name)) {
       add(name, content.readAllBytes(), jar);
     } else if (isArchive(name)) {

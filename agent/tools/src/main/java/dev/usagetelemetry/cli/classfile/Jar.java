@@ -36,7 +36,7 @@ public final class Jar {
   private final @Nullable Jar outer;
   private final Attributes manifest = new Attributes();
   private final List<MavenArtifact> artifacts = new ArrayList<>();
-  private final Set<String> wordsOfWebXml = new HashSet<>();
+  private final Set<String> registeredNames = new HashSet<>();
 
   Jar(String name, @Nullable Jar outer) {
     this.name = name;
@@ -64,13 +64,14 @@ public final class Jar {
     }
   }
 
-  void addWebXml(String xml) {
-    wordsOfWebXml.addAll(List.of(xml.replaceAll("(?s)<!--.*?-->", "").split("[^\\w.$]+")));
+  void addWebRegistrations(String text) {
+    registeredNames.addAll(
+        List.of(text.replaceAll("(?s:<!--.*?-->)|(?m:^#.*)", "").split("[^\\w.$]+")));
   }
 
-  /** Returns whether this war's {@code web.xml}, or a fragment of that file, names a class. */
+  /** Returns whether this war's {@code web.xml}, a fragment or a service file names a class. */
   public boolean registers(String className) {
-    return wordsOfWebXml.contains(className);
+    return registeredNames.contains(className);
   }
 
   public String name() {

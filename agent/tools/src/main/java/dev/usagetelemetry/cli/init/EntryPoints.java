@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record EntryPoints(ClassShape named, List<String> ownClasses, ClassFiles classes) {
 
   private static final String OF_SPRING = ".*\\.(WebApplication|SpringBootServlet)Initializer";
-  private static final String OF_WAR = OF_SPRING + "|.*\\.ServletContainerInitializer";
-  private static final String OF_WAR_OR_LISTENER = OF_WAR + "|.*\\.ServletContextListener";
+  private static final String OF_WAR =
+      OF_SPRING + "|.*\\.Servlet(ContainerInitializer|ContextListener)";
 
   Optional<String> main(Optional<String> quarkusHook) {
     var objects = Stream.of("$(..)", "(..)").map(end -> "construction of " + named.name() + end);
@@ -40,7 +40,7 @@ record EntryPoints(ClassShape named, List<String> ownClasses, ClassFiles classes
   /** Returns the hooks for the classes that a container constructs when it deploys the product. */
   Stream<String> initializers() {
     return ownClasses.stream()
-        .filter(name -> isInitializer(name, OF_WAR_OR_LISTENER))
+        .filter(name -> isInitializer(name, OF_WAR))
         .map(name -> "construction of " + name + "(..)")
         .filter(this::isAccepted);
   }
@@ -64,12 +64,14 @@ record EntryPoints(ClassShape named, List<String> ownClasses, ClassFiles classes
         : isInitializer(named.name(), OF_WAR);
   }
 
-  /** A listener that nothing registers may be optional, so a draft cannot rely on it alone. */
+  /**
+   * Spring finds its initializers by itself. Any other initializer runs only if it is registered.
+   */
   private boolean alwaysRuns(String name) {
     var isRegistered =
         classes.path().jarOf(name).outermost().registers(name)
             || classes.find(name).filter(it -> it.isAnnotated(".*\\.WebListener")).isPresent();
-    return isInitializer(name, isRegistered ? OF_WAR_OR_LISTENER : OF_WAR);
+    return isInitializer(name, isRegistered ? OF_WAR : OF_SPRING) && classes.isConcrete(name);
   }
 
   private boolean isAccepted(String place) {

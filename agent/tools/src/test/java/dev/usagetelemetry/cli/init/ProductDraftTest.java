@@ -43,7 +43,7 @@ class ProductDraftTest {
 
   private String jarName = "shop-1.0.jar";
   private String manifest = "";
-  private String webXml = "";
+  private final Map<String, byte[]> resources = new HashMap<>();
 
   @Test
   void a_product_on_a_framework_gets_its_own_settings_and_no_start() throws Exception {
@@ -193,22 +193,27 @@ class ProductDraftTest {
 
   @ParameterizedTest
   @CsvSource({
-    "<listener-class> shop.Demo </listener-class>, '', true",
-    "'', @WebListener, true",
-    "<!-- <listener-class>shop.Demo</listener-class> -->, '', false",
-    "'', '', false"
+    "ServletContextListener, <listener-class> shop.Demo </listener-class>, '', true",
+    "ServletContextListener, '', @WebListener, true",
+    "ServletContextListener, <!-- <listener-class>shop.Demo</listener-class> -->, '', false",
+    "ServletContainerInitializer, shop.Demo, '', true",
+    "ServletContainerInitializer, '# shop.Demo', '', false"
   })
-  void a_war_depends_on_a_listener_only_if_that_is_registered(
-      String xml, String annotation, boolean isEntry) throws Exception {
+  void a_war_depends_on_an_initializer_only_if_that_is_registered(
+      String type, String registration, String annotation, boolean isEntry) throws Exception {
     jarName = "shop.war";
-    webXml = xml;
+    resources.put(
+        type.endsWith("Listener")
+            ? "WEB-INF/web.xml"
+            : "WEB-INF/classes/META-INF/services/jakarta.servlet." + type,
+        registration.getBytes(UTF_8));
     var draft =
         draft(
             "shop.ShopConfig",
             "package shop; record ShopConfig(int maxItems) {} @interface WebListener {}",
-            "package jakarta.servlet; public class ServletContextListener {}",
-            "package shop; %s class Demo extends jakarta.servlet.ServletContextListener {}"
-                .formatted(annotation));
+            "package jakarta.servlet; public class %s {}".formatted(type),
+            "package shop; %s class Demo extends jakarta.servlet.%s {}"
+                .formatted(annotation, type));
 
     assertThat(draft.contains("\"after\": \"main\"")).isEqualTo(isEntry);
   }
@@ -385,7 +390,7 @@ class ProductDraftTest {
     var javac = ToolProvider.getSystemJavaCompiler();
     assertThat(javac.run(null, null, null, arguments.toArray(String[]::new))).isZero();
     var entries = new HashMap<>(Map.of("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8)));
-    entries.put("WEB-INF/web.xml", webXml.getBytes(UTF_8));
+    entries.putAll(resources);
     try (var files = Files.walk(classes)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
         entries.put(
