@@ -1,59 +1,15 @@
-import java.lang.ref.WeakReference;
-import java.util.Scanner;
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
-/** A host with an embedded engine. It obeys each word on standard input, and then prints it. */
+/** A server without a package or a framework, which listens before it reads its settings. */
 public class Kiosk {
-  static WeakReference<Options> latest;
+  record Settings(int workers) {}
 
-  public static void main(String[] args) {
-    var engine = new Engine();
-    for (var words = new Scanner(System.in); words.hasNext(); ) {
-      var word = words.next();
-      switch (word) {
-        case "open" -> open();
-        case "start" -> engine.start();
-        case "stop" -> engine.stop();
-        case "on", "off" -> latest = new WeakReference<>(new Options(word.equals("on")));
-        case "generated-off" -> new Options$$Generated();
-        case "collect" -> {
-          System.gc();
-          System.out.println(latest.get() == null ? "options are gone" : "options are alive");
-        }
-        default -> throw new IllegalArgumentException(word);
-      }
-      System.out.println("did " + word);
-    }
-  }
+  static Settings settings;
 
-  static void open() {}
-}
-
-class Engine {
-  void start() {}
-
-  void stop() {}
-}
-
-class Options {
-  private final boolean statistics;
-
-  Options(boolean statistics) {
-    this.statistics = statistics;
-  }
-
-  boolean isStatistics() {
-    return statistics;
-  }
-}
-
-/** Is named like the subclass in which a configuration library supplies the operator's values. */
-class Options$$Generated extends Options {
-  Options$$Generated() {
-    super(true);
-  }
-
-  @Override
-  boolean isStatistics() {
-    return false;
+  public static void main(String[] args) throws Exception {
+    HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0).start();
+    settings = new Settings(3);
   }
 }

@@ -34,49 +34,49 @@ class SettledCaptureIT {
   @Test
   void a_further_object_holds_back_the_hosts_messages_even_after_the_products_stop()
       throws Exception {
-    try (var kiosk = start()) {
-      kiosk.say("open on start");
+    try (var arcade = start()) {
+      arcade.say("open on start");
       vendor.awaitAny();
 
-      kiosk.say("off stop");
-      kiosk.awaitOnConsole("did stop");
+      arcade.say("off stop");
+      arcade.awaitOnConsole("did stop");
 
       // One message may have been made between the two words.
-      Wait.until(() -> kiosk.console().split(HELD_BACK, -1).length > 3);
+      Wait.until(() -> arcade.console().split(HELD_BACK, -1).length > 3);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"on generated-off open start", "generated-off open start"})
   void nothing_is_sent_if_the_switch_may_be_in_a_proxy(String words) throws Exception {
-    try (var kiosk = start()) {
-      kiosk.say(words);
+    try (var arcade = start()) {
+      arcade.say(words);
 
-      kiosk.awaitOnConsole("may be in a proxy");
-      kiosk.awaitOnConsole(HELD_BACK);
+      arcade.awaitOnConsole("may be in a proxy");
+      arcade.awaitOnConsole(HELD_BACK);
       assertThat(vendor.bodies()).isEmpty();
     }
   }
 
   @Test
   void an_early_object_is_held_only_once_the_product_runs() throws Exception {
-    try (var kiosk = start()) {
-      kiosk.say("on collect");
-      kiosk.awaitOnConsole("options are gone");
+    try (var arcade = start()) {
+      arcade.say("on collect");
+      arcade.awaitOnConsole("options are gone");
 
-      kiosk.say("on start collect");
-      kiosk.awaitOnConsole("options are alive");
+      arcade.say("on start collect");
+      arcade.awaitOnConsole("options are alive");
     }
   }
 
   @Test
   void explain_names_a_capture_whose_only_object_came_after_the_start() throws Exception {
-    try (var kiosk = start()) {
-      kiosk.say("start on");
-      kiosk.awaitOnConsole("did on");
+    try (var arcade = start()) {
+      arcade.say("start on");
+      arcade.awaitOnConsole("did on");
       vendor.awaitAny();
 
-      var answer = AgentTool.in(directory).run("explain", kiosk.pidOfJvm());
+      var answer = AgentTool.in(directory).run("explain", arcade.pidOfJvm());
       assertThat(answer.out() + answer.err())
           .containsPattern("options:? +has seen no object before the start");
     }
@@ -84,13 +84,13 @@ class SettledCaptureIT {
 
   private JavaProcess start() throws Exception {
     var program =
-        ClientSources.compile(Built.jdk(), ".", "short/Kiosk.java", directory.resolve("classes"));
+        ClientSources.compile(Built.jdk(), ".", "short/Arcade.java", directory.resolve("classes"));
     var profiles = Files.createDirectory(directory.resolve("profiles"));
     Files.writeString(
-        profiles.resolve("kiosk.json"),
+        profiles.resolve("arcade.json"),
         """
-        { "id": "kiosk", "product": "Kiosk", "message": {},
-          "capture": { "open": { "on": "exit of Kiosk.open()", "means": "started" } } }
+        { "id": "arcade", "product": "Arcade", "message": {},
+          "capture": { "open": { "on": "exit of Arcade.open()", "means": "started" } } }
         """);
     Files.writeString(
         profiles.resolve("engine.json"),
@@ -108,7 +108,7 @@ class SettledCaptureIT {
     return new JavaCommand(directory)
         .option("-Xmn128m")
         .agent(settings)
-        .main(program.toString(), "Kiosk")
+        .main(program.toString(), "Arcade")
         .start();
   }
 }
