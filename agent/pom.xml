@@ -248,7 +248,8 @@
             <executions>
               <execution>
                 <id>describe-the-commands</id>
-                <phase>prepare-package</phase>
+                <!-- Comes a phase before manual-and-sources, which edits the pages. -->
+                <phase>process-classes</phase>
                 <goals>
                   <goal>java</goal>
                 </goals>
