@@ -76,7 +76,8 @@ public interface Products {
 
   /**
    * Returns whether reading the product's telemetry switch was tried while the product ran, and has
-   * never succeeded.
+   * never succeeded. A switch that may have moved to an object that the agent lacks counts as never
+   * read.
    */
   default boolean wasSwitchNeverRead(ProfileHeader product) {
     return false;
