@@ -87,7 +87,6 @@ final class ReadCourse implements FaultSequence {
   }
 
   private String settings(Path folder, Receiver receiver) throws IOException {
-    // Tomcat starts before the beans. On a busy machine, a first report at 0.3 s was Tomcat's.
     return "=first-report=PT1S,interval=PT0.5S,profiles="
         + BeansProfile.writeTo(folder, sections())
         + ",endpoint="

@@ -90,14 +90,15 @@ public final class ChoiceWaiter {
       // A service without a port has run for a minute before it counts as started.
       var alreadyWaited = best.isWorker() ? GracePeriod.USUAL.nanos() : 0;
       waitingSince = Math.min(waitingSince, ticker.nanos() - alreadyWaited);
-      if (isFinalOrPark(best, waitingSince)) {
+      // A better server that has started in the meantime is no longer waited for, so look again.
+      if (isWaitOverOrPark(best, waitingSince) && best == choice.best()) {
         return best;
       }
     }
   }
 
-  /** Returns true if {@code best} reports. Otherwise parks until it is time to choose again. */
-  private boolean isFinalOrPark(Server best, long waitingSince) throws IOException {
+  /** Returns true if no better server is awaited. Otherwise parks until the next look is due. */
+  private boolean isWaitOverOrPark(Server best, long waitingSince) throws IOException {
     var grace = choice.gracePeriodOf(best);
     if (grace == GracePeriod.NONE) {
       return true;
@@ -112,8 +113,7 @@ public final class ChoiceWaiter {
       ticker.parkUntil(ticker.nanos() + THREAD_POLL_INTERVAL);
       return false;
     }
-    // A better server may have started while the threads were inspected.
-    return best == choice.best();
+    return true;
   }
 
   private boolean isBetterStillStarting(@Nullable Server best, long waitingSince)

@@ -19,10 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChoiceWaiterTest {
 
@@ -30,7 +33,7 @@ class ChoiceWaiterTest {
 
   @TempDir Path folder;
 
-  private final Map<String, Server> servers = new ConcurrentHashMap<>();
+  private Map<String, Server> servers = new ConcurrentHashMap<>();
   private final SimulatedTicker ticker = new SimulatedTicker();
   private final List<String> told = new ArrayList<>();
   private List<String> brandedFor = List.of();
@@ -64,6 +67,28 @@ class ChoiceWaiterTest {
     addServer("a-container").started();
     var product = addServer("a-product");
     ticker.at(MINUTE.minusSeconds(1), product::started);
+    assertThat(chosen()).isEqualTo("a-product");
+  }
+
+  /** The product starts on its own thread, so it can start between any two looks of the agent. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void chooses_a_product_that_starts_while_the_choice_is_being_made(int startsAtLook)
+      throws Exception {
+    servers =
+        new ConcurrentHashMap<>() {
+          private int looks;
+
+          @Override
+          public Set<Map.Entry<String, Server>> entrySet() {
+            if (++looks == startsAtLook) {
+              get("a-product").started();
+            }
+            return super.entrySet();
+          }
+        };
+    addServer("a-container").started();
+    addServer("a-product");
     assertThat(chosen()).isEqualTo("a-product");
   }
 
