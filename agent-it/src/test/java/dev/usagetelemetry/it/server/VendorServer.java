@@ -115,7 +115,8 @@ final class VendorServer implements AutoCloseable {
     process.say("report");
     await("end of the report");
     receiver.awaitNext(message -> true);
-    var messages = receiver.bodies();
+    // A copy, since further messages arrive while the schema is being printed.
+    var messages = List.copyOf(receiver.bodies());
     var apart = Duration.ofNanos(System.nanoTime() - begin);
     Map<String, String> own = new TreeMap<>();
     for (var line : process.out().lines().filter(each -> each.startsWith(OWN)).toList()) {
