@@ -42,7 +42,7 @@ public final class Receiver implements AutoCloseable {
     http.createContext("/", exchange -> take(exchange, received));
     http.start();
     url = "http://127.0.0.1:" + http.getAddress().getPort() + "/telemetry";
-    bodies = () -> received;
+    bodies = () -> List.copyOf(received);
     server = () -> http.stop(0);
   }
 
@@ -74,7 +74,7 @@ public final class Receiver implements AutoCloseable {
     return url;
   }
 
-  /** All messages so far, in the order of their arrival. */
+  /** All messages so far, in the order of their arrival. The list does not grow afterward. */
   public List<String> bodies() {
     return bodies.get();
   }

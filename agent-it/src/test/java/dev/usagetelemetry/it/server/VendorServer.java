@@ -115,8 +115,7 @@ final class VendorServer implements AutoCloseable {
     process.say("report");
     await("end of the report");
     receiver.awaitNext(message -> true);
-    // A copy, since further messages arrive while the schema is being printed.
-    var messages = List.copyOf(receiver.bodies());
+    var messages = receiver.bodies();
     var apart = Duration.ofNanos(System.nanoTime() - begin);
     Map<String, String> own = new TreeMap<>();
     for (var line : process.out().lines().filter(each -> each.startsWith(OWN)).toList()) {
