@@ -76,8 +76,8 @@ public interface Products {
 
   /**
    * Returns whether reading the product's telemetry switch was tried while the product ran, and has
-   * never succeeded. A switch that may have moved to an object that the agent lacks counts as never
-   * read.
+   * never succeeded. Also returns true if the switch may now be in an object that the agent has not
+   * captured.
    */
   default boolean wasSwitchNeverRead(ProfileHeader product) {
     return false;

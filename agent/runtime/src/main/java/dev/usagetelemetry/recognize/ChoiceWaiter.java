@@ -90,7 +90,7 @@ public final class ChoiceWaiter {
       // A service without a port has run for a minute before it counts as started.
       var alreadyWaited = best.isWorker() ? GracePeriod.USUAL.nanos() : 0;
       waitingSince = Math.min(waitingSince, ticker.nanos() - alreadyWaited);
-      // A better server that has started in the meantime is no longer waited for, so look again.
+      // The wait also ends when a better server has just started, so confirm the choice.
       if (isWaitOverOrPark(best, waitingSince) && best == choice.best()) {
         return best;
       }

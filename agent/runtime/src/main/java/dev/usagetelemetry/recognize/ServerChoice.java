@@ -62,8 +62,10 @@ public final class ServerChoice {
    * started, or else the best whose classes are loaded. It can be a component, or null.
    */
   public @Nullable Server bestKnown() throws IOException {
+    // In the other order, a server that starts between the two lists would be in neither.
+    var loaded = starts.loaded();
     var started = ranking.best(eligibility.candidatesAmong(starts.started()));
-    return started != null ? started : ranking.best(eligibility.candidatesAmong(starts.loaded()));
+    return started != null ? started : ranking.best(eligibility.candidatesAmong(loaded));
   }
 
   GracePeriod gracePeriodOf(Server best) throws IOException {

@@ -70,26 +70,42 @@ class ChoiceWaiterTest {
     assertThat(chosen()).isEqualTo("a-product");
   }
 
-  /** The product starts on its own thread, so it can start between any two looks of the agent. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
   void chooses_a_product_that_starts_while_the_choice_is_being_made(int startsAtLook)
       throws Exception {
+    addProductThatStartsAt(startsAtLook);
+    addServer("a-container").started();
+    assertThat(chosen()).isEqualTo("a-product");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void knows_a_product_that_starts_while_a_command_asks_for_it(int startsAtLook) throws Exception {
+    addProductThatStartsAt(startsAtLook);
+    var jvm = new TableJvm(null, folder);
+    var choice = new ServerChoice(jvm.profiles, servers, jvm.settings, jvm.process);
+    assertThat(choice.bestKnown()).isSameAs(servers.get("a-product"));
+  }
+
+  /**
+   * A real product starts on its own thread, so it can start between any two of the agent's looks
+   * at the servers.
+   */
+  private void addProductThatStartsAt(int look) {
     servers =
         new ConcurrentHashMap<>() {
           private int looks;
 
           @Override
           public Set<Map.Entry<String, Server>> entrySet() {
-            if (++looks == startsAtLook) {
+            if (++looks == look) {
               get("a-product").started();
             }
             return super.entrySet();
           }
         };
-    addServer("a-container").started();
     addServer("a-product");
-    assertThat(chosen()).isEqualTo("a-product");
   }
 
   @Test
