@@ -36,10 +36,17 @@ class FleetIT {
   /** Longer than a JVM has to listen before it counts as a server. */
   private static final Duration OVER_A_MINUTE = Duration.ofSeconds(70);
 
+  /**
+   * The agent leaves out a section that takes over two seconds, and each server sends only one
+   * message here. So the servers must not starve each other of processor time.
+   */
+  private static final int SERVERS_AT_ONCE =
+      Math.min(5, Runtime.getRuntime().availableProcessors());
+
   @TempDir Path directory;
 
   private final ExecutorService waiting = Executors.newCachedThreadPool();
-  private final ExecutorService working = Executors.newFixedThreadPool(5);
+  private final ExecutorService working = Executors.newFixedThreadPool(SERVERS_AT_ONCE);
   private FleetGuide guide;
   private JavaProcess zooKeeper;
 
