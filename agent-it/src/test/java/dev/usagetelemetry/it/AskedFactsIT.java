@@ -42,6 +42,8 @@ class AskedFactsIT {
             """
             "facts": ["maxHeap", "javaVendor", "linuxDistribution", "linuxRelease", "processorVendor",
               "socketCount", "physicalCoreCount", "daysSinceBoot", "cloud", "hypervisor"],
+            // The first read of an MBean starts JMX, which can take seconds on a busy machine.
+            "slow": ["heap"],
             "message": { "heap": { "count": "mbean('java.lang:type=Memory', 'HeapMemoryUsage')['max']" } }
             """);
     var trace = directory.resolve("strace.txt");
@@ -54,6 +56,7 @@ class AskedFactsIT {
         assertThat(message.at("/environment").propertyNames())
             .as(process.console())
             .contains("javaVendor", "linuxDistribution", "processorVendor", "daysSinceBoot");
+        assertThat(message.propertyNames()).as(process.console()).contains("heap");
         assertThat(message.at("/environment/maxHeap").asLong())
             .isBetween(80L << 20, 96L << 20)
             .isEqualTo(message.at("/heap").asLong());
