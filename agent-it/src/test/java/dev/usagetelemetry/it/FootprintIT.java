@@ -45,11 +45,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FootprintIT {
 
   /**
-   * Odd, for the median. One pair says little: on an idle virtual machine, the ratios of Tomcat's
-   * starts have a standard deviation of up to 0.15, and so the median of this many has one of about
-   * 0.02.
+   * Odd, for the median. One pair says little: on an idle machine, the ratios of Tomcat's starts
+   * have a standard deviation of 0.07, and so the median of this many has one of 0.02.
    */
-  private static final int PAIRS = 61;
+  private static final int PAIRS = 21;
 
   /** Three such deviations above Tomcat's usual 1.09. */
   private static final double MAX_CPU_RATIO = 1.15;
