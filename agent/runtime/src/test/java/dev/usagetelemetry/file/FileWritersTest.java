@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,16 +19,16 @@ class FileWritersTest {
   @TempDir Path root;
 
   @ParameterizedTest
-  @CsvSource({
-    "755, 644, false",
-    "775, 664, false",
-    "755, 666, true",
-    "777, 644, true",
-    "1777, 644, false"
-  })
+  @CsvSource({"755, 644, false", "775, 664, false", "755, 666, true", "777, 644, true"})
   void anybody_could_have_written_what_all_may_change_or_replace(
       String ofFolder, String ofFile, boolean isOpen) throws IOException {
     assertThat(FileWriters.isWritableByAnybody(file(ofFolder, ofFile).toFile())).isEqualTo(isOpen);
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "only /proc tells the agent its own user")
+  void nobody_else_can_replace_the_users_own_file_in_a_sticky_folder() throws IOException {
+    assertThat(FileWriters.isWritableByAnybody(file("1777", "644").toFile())).isFalse();
   }
 
   @Test
