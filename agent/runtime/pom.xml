@@ -12,6 +12,7 @@
   <name>Usage Telemetry Agent: what runs in a server</name>
 
   <properties>
+    <demo.phase>Building the agent</demo.phase>
     <test.forks>2</test.forks>
     <!-- This code runs in its user's language, where %d can give other digits than 0 to 9. -->
     <error-prone.options>-Xep:DefaultLocale:ERROR</error-prone.options>

@@ -2,6 +2,9 @@ package planted;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.logging.FileHandler;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 
 /** A server in Java 7 that shows what an agent could do to it there. */
 public class OldServer {
@@ -19,13 +22,21 @@ public class OldServer {
 
   private final Map<String, String> users = new HashMap<>();
 
-  /** With {@code serve} or {@code guard}, it serves until its input ends. */
+  /**
+   * With {@code serve} or {@code guard}, it serves until its input ends. A second argument names a
+   * log file.
+   */
   public static void main(String[] arguments) throws Exception {
     if (arguments.length == 0) {
       System.out.println("No server");
       return;
     } else if (arguments[0].equals("guard")) {
       System.setSecurityManager(new SecurityManager());
+    }
+    if (arguments.length > 1) {
+      FileHandler log = new FileHandler(arguments[1], true);
+      log.setFormatter(new SimpleFormatter());
+      Logger.getLogger("").addHandler(log);
     }
     USER.set("PLANTED-user");
     SERVER.start();

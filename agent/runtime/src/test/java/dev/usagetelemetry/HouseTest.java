@@ -74,7 +74,7 @@ class HouseTest {
 
   /** These get the host's streams, and open none by a name that somebody has given. */
   private static final String LOOKS_AT_OPEN_DESCRIPTORS =
-      ".*\\.logging\\.(NullDevice|StreamInspector)";
+      ".*\\.logging\\.(DescriptorProbe(\\$.*)?|StreamInspector)";
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

@@ -2,70 +2,65 @@ package dev.usagetelemetry.logging;
 
 import java.io.File;
 import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.util.OptionalLong;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Checks that a descriptor is not the null device, on systems such as Windows and macOS that do not
- * name the file behind it. Compares whether both can seek, and their lengths.
+ * name the file behind it. It opens the null device itself, and compares the two descriptors.
  *
- * <p>Uses no channel, since an interrupt would close the host application's descriptor.
+ * <p>On macOS, it compares their device numbers. Apple's kernel answers {@code stat} on {@code
+ * /dev/fd/N} with the attributes of the open file, pipe or terminal ({@code fdesc_attr} in XNU's
+ * {@code bsd/miscfs/devfs/devfs_fdesc_support.c}), and the JDK passes {@code st_rdev} on as {@code
+ * unix:rdev} (OpenJDK's {@code sun.nio.fs.UnixFileAttributeViews}).
+ *
+ * <p>Elsewhere, it compares whether they can seek, and their lengths. That would not do on macOS,
+ * where a terminal can seek and has the length 0, like the null device.
  */
 final class NullDevice {
 
   private static final String NAME = File.separatorChar == '\\' ? "NUL" : "/dev/null";
 
-  private record Probe(boolean canSeek, OptionalLong length) {}
-
   private NullDevice() {}
 
   /**
-   * Returns true if the descriptor is certainly not the null device. An empty file, and on some
-   * systems a terminal or a pipe, yields false.
+   * Returns true if the descriptor is certainly not the null device. On a system without device
+   * numbers, an empty file yields false, and a console or a pipe may.
    */
   static boolean isRuledOut(FileDescriptor descriptor) {
-    try (var device = new FileOutputStream(NAME)) {
-      return !probe(descriptor).equals(probe(device.getFD()));
-    } catch (IOException noDevice) {
+    // The JDK finds the position of an appending descriptor in another way, so compare with both.
+    try (var writing = new FileOutputStream(NAME);
+        var appending = new FileOutputStream(NAME, true)) {
+      var device = deviceNumber(descriptor);
+      var nullDevice = deviceNumber(NAME);
+      // On some systems, /dev/fd has devices of its own, whose numbers say nothing about the files.
+      if (device.isPresent() && deviceNumber(writing.getFD()).equals(nullDevice)) {
+        return !device.equals(nullDevice) && !device.equals(deviceNumber("/dev/zero"));
+      }
+      var probe = DescriptorProbe.of(descriptor);
+      return !probe.equals(DescriptorProbe.of(writing.getFD()))
+          && !probe.equals(DescriptorProbe.of(appending.getFD()));
+    } catch (IOException unknown) {
       return false;
     }
   }
 
-  private static Probe probe(FileDescriptor descriptor) {
-    // Do not close the stream: the descriptor belongs to the host application.
-    @SuppressWarnings("resource")
-    var stream = new FileInputStream(descriptor);
-    return new Probe(canSeek(stream), length(stream));
-  }
-
-  private static boolean canSeek(FileInputStream stream) {
+  private static Optional<Object> deviceNumber(FileDescriptor descriptor) {
     try {
-      return call(stream, "position0") >= 0;
-    } catch (ReflectiveOperationException cannot) {
-      return false;
+      return deviceNumber("/dev/fd/" + Reflected.field(descriptor, "fd"));
+    } catch (ReflectiveOperationException inaccessible) {
+      return Optional.empty();
     }
   }
 
-  private static OptionalLong length(FileInputStream stream) {
+  private static Optional<Object> deviceNumber(String path) {
     try {
-      return OptionalLong.of(call(stream, "length0"));
-    } catch (ReflectiveOperationException hasNone) {
-      return OptionalLong.empty();
+      return Optional.ofNullable(Files.getAttribute(Path.of(path), "unix:rdev"));
+    } catch (IOException | UnsupportedOperationException none) {
+      return Optional.empty();
     }
-  }
-
-  /**
-   * Calls a private native method of the stream, since the public methods would move the position
-   * or read.
-   */
-  private static long call(FileInputStream stream, String name)
-      throws ReflectiveOperationException {
-    var method = FileInputStream.class.getDeclaredMethod(name);
-    if (!method.trySetAccessible()) {
-      throw new IllegalAccessException(name);
-    }
-    return (long) method.invoke(stream);
   }
 }

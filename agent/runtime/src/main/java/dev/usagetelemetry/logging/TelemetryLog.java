@@ -18,6 +18,7 @@ public final class TelemetryLog {
   private final ConsoleMode mode;
   private final boolean serverReachesConsole;
   private boolean hasNamedLogger;
+  private boolean isConsoleInDoubt;
 
   /**
    * Creates the log of one server.
@@ -42,33 +43,40 @@ public final class TelemetryLog {
    * @return whether the text went where a person can read it; false if in doubt
    */
   public boolean disclose(String text) {
-    return write(text);
+    var reach = write(text);
+    isConsoleInDoubt = reach == Reach.CONSOLE_OR_NULL_DEVICE;
+    return reach.isShown();
+  }
+
+  /** Returns whether the last disclosure reached only a console that may be the null device. */
+  public boolean isConsoleInDoubt() {
+    return isConsoleInDoubt;
   }
 
   /** Writes a message or a status line, and returns whether it went where a person can read it. */
   public boolean info(LogText text) {
-    return write(text.toString());
+    return write(text.toString()).isShown();
   }
 
-  private boolean write(String text) {
+  private Reach write(String text) {
     // Some start scripts, such as WildFly's, treat this word on the console as a failed start.
     String harmless = text.replace("WARNING", "Warning");
     var inServerLog = server.write(harmless);
     if (inServerLog == Reach.CONSOLE_OR_NULL_DEVICE && standardError.expected() == inServerLog) {
       // The server's log went to a standard stream that may be the null device. Standard error may
       // be too, so print no second copy, and report the text as not shown.
-      return false;
+      return inServerLog;
     }
     boolean wantsConsole =
         !inServerLog.isShown()
             || mode == ConsoleMode.ALWAYS
             || (mode == ConsoleMode.AUTO && !isOnConsole(inServerLog));
-    var isOnStandardError = wantsConsole && standardError.write(harmless).isShown();
-    if (isOnStandardError && inServerLog == Reach.LOGGER_OFF && !hasNamedLogger) {
+    var onStandardError = wantsConsole ? standardError.write(harmless) : Reach.NOBODY;
+    if (onStandardError.isShown() && inServerLog == Reach.LOGGER_OFF && !hasNamedLogger) {
       hasNamedLogger =
           standardError.write(LogLine.LOGGER_OFF.with(LogRoute.LOGGER).toString()).isShown();
     }
-    return isOnStandardError || inServerLog.isShown();
+    return onStandardError.or(inServerLog);
   }
 
   /**

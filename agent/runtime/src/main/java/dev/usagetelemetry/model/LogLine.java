@@ -17,6 +17,9 @@ public enum LogLine {
   OPTED_OUT_BY_COMMAND(Form.NOT_SENT, "since you have opted out with the command optout"),
   MAY_HAVE_OPTED_OUT(Form.NOT_SENT, "since {CAUSE}, which counts as opted out"),
   NOT_DISCLOSED(Form.NOT_SENT, "since it could not be disclosed"),
+  CONSOLE_IN_DOUBT(
+      Form.NOT_SENT,
+      "since the agent cannot tell this console from the null device. To send it, give the server a log file, or redirect its output to a file"),
   NO_ENDPOINT(Form.NOT_SENT, "since no endpoint is set"),
   FORBIDDEN(Form.NOT_SENT, "by the policy of your organization"),
   POLICY_CHANGED(Form.NOT_SENT, "since the policy has changed in a way that needs a restart"),

@@ -189,9 +189,11 @@ final class Cycle {
     }
   }
 
-  private static LogText heading(Consent consent, Payload payload, boolean disclosed) {
-    if (!disclosed || !(consent instanceof Consent.Granted granted)) {
+  private LogText heading(Consent consent, Payload payload, boolean disclosed) {
+    if (!(consent instanceof Consent.Granted granted)) {
       return consent.notSent();
+    } else if (!disclosed) {
+      return log.isConsoleInDoubt() ? LogLine.CONSOLE_IN_DOUBT.with() : consent.notSent();
     }
     var url = granted.endpoint().toString();
     // Log only the names of the HTTP headers, since their values are secret keys.

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the way for systems without {@code /proc}, which works on any system. */
 class NullDeviceTest {
@@ -18,9 +20,10 @@ class NullDeviceTest {
     LoggingFramework.openStreams();
   }
 
-  @Test
-  void the_null_device_is_never_ruled_out_whatever_was_written() throws IOException {
-    try (var device = new FileOutputStream(Redirect.DISCARD.file())) {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_null_device_is_never_ruled_out_whatever_was_written(boolean append) throws IOException {
+    try (var device = new FileOutputStream(Redirect.DISCARD.file(), append)) {
       device.write(new byte[100]);
       assertThat(NullDevice.isRuledOut(device.getFD())).isFalse();
     }
@@ -30,7 +33,6 @@ class NullDeviceTest {
   void a_file_is_something_else_once_it_has_content(@TempDir Path folder) throws IOException {
     var path = folder.resolve("server.log");
     try (var file = new FileOutputStream(path.toFile())) {
-      assertThat(NullDevice.isRuledOut(file.getFD())).isFalse();
       file.write('a');
       assertThat(NullDevice.isRuledOut(file.getFD())).isTrue();
       file.write('b');

@@ -99,6 +99,8 @@ class TelemetryLoopTest {
   /** Which texts the log accepts; standard error accepts nothing. */
   private Predicate<String> logTakes = text -> true;
 
+  private Reach logReach = Reach.LOG;
+
   /** The listener's calls, in order. */
   private final List<String> account = new ArrayList<>();
 
@@ -699,6 +701,20 @@ class TelemetryLoopTest {
   }
 
   @Test
+  void names_the_remedy_if_the_console_may_be_the_null_device() {
+    logReach = Reach.CONSOLE_OR_NULL_DEVICE;
+
+    run(Duration.ofHours(2));
+
+    assertThat(sent).isEmpty();
+    assertThat(account).containsExactly("not sent: it could not be shown");
+    assertThat(log)
+        .last()
+        .asString()
+        .contains("cannot tell this console from the null device", "a log file, or redirect");
+  }
+
+  @Test
   void a_failing_listener_does_not_stop_the_loop() {
     troubles.add(
         () -> {
@@ -771,7 +787,7 @@ class TelemetryLoopTest {
         sender,
         new Schedule(first, interval, Duration.ZERO),
         new TelemetryLog(
-            text -> logTakes.test(text) && log.add(text) ? Reach.LOG : Reach.NOBODY,
+            text -> logTakes.test(text) && log.add(text) ? logReach : Reach.NOBODY,
             text -> Reach.NOBODY,
             ConsoleMode.AUTO,
             false),
