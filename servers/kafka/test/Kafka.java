@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 
 /** A real Kafka node: configures, formats and starts it, with or without the agent. */
 public final class Kafka implements RealServer {
@@ -205,7 +206,12 @@ public final class Kafka implements RealServer {
   public JavaCommand command() throws IOException {
     Files.createDirectories(directory);
     var config = directory.resolve("server.properties");
-    Files.write(config, properties.entrySet().stream().map(Object::toString).toList());
+    try (var file = Files.newOutputStream(config)) {
+      // Escapes the backslashes of a Windows path, and letters that are not ASCII.
+      var escaped = new Properties();
+      escaped.putAll(properties);
+      escaped.store(file, null);
+    }
     if (!hasZooKeeper() && !Files.exists(directory.resolve("PLANTED-data"))) {
       format(config);
     }

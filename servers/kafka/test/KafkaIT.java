@@ -15,12 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs unmodified Apache Kafka from its published artifacts. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Kafka cannot delete a topic there")
 public class KafkaIT {
 
   private static final String SOON = "first-report=PT2S,interval=PT3S,endpoint=";
@@ -38,8 +36,11 @@ public class KafkaIT {
       clients.createTopic("PLANTED-topic-a");
       clients.createTopic("PLANTED-topic-b");
       receiver.awaitNext("{topics: {count: 2}}");
-      clients.deleteTopic("PLANTED-topic-b");
-      receiver.awaitNext("{topics: {count: 1}}");
+      // On Windows, Kafka cannot delete a topic, with or without the agent.
+      if (!OS.WINDOWS.isCurrentOs()) {
+        clients.deleteTopic("PLANTED-topic-b");
+        receiver.awaitNext("{topics: {count: 1}}");
+      }
 
       AgentPromises.assertPromisesKept(kafka, process, receiver);
       assertThat(kafka.serverLog()).contains("KAFKA_TELEMETRY_OPTOUT to true");
