@@ -46,6 +46,9 @@
     <skipUnitTests>${skipTests}</skipUnitTests>
     <!-- Profiles that run only a part of agent-it skip the collector's tests. -->
     <skipCollectorTests>${skipTests}</skipCollectorTests>
+    <skipCollectorUnitTests>${skipUnitTests}</skipCollectorUnitTests>
+    <!-- See the profiles "intel-mac" and "windows-on-arm". -->
+    <duckdb.missing>false</duckdb.missing>
     <!-- mvn verify runs what needs a JDK and Maven alone and is quick; mvn verify -Pfull runs the
          tests that are tagged "full". -->
     <tests.groups/>
@@ -622,6 +625,36 @@
       </properties>
     </profile>
     <profile>
+      <!-- The collector needs DuckDB, whose only library for macOS is for Apple silicon. -->
+      <id>intel-mac</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>!aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <duckdb.missing>true</duckdb.missing>
+        <skipCollectorTests>true</skipCollectorTests>
+        <skipCollectorUnitTests>true</skipCollectorUnitTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The collector needs DuckDB, whose only library for Windows is for x64. -->
+      <id>windows-on-arm</id>
+      <activation>
+        <os>
+          <family>windows</family>
+          <arch>!amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <duckdb.missing>true</duckdb.missing>
+        <skipCollectorTests>true</skipCollectorTests>
+        <skipCollectorUnitTests>true</skipCollectorUnitTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- Everything that mvn verify leaves out: what needs Linux, root, a browser, another JDK or
            strace, and what takes long. -->
       <id>full</id>
@@ -770,6 +803,33 @@
         <checks.javac>-proc:none</checks.javac>
         <checks.mark>unchecked</checks.mark>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Prints the property demo.phase of each module that has one. The option -q would
+                 hide the log of any plug-in, so a script prints the line. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>demo-phase</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    line = project.parent == null
+                        ? "The demo builds the jars, and then runs a real Kafka. A first run downloads for some minutes."
+                        : project.properties.getProperty("demo.phase");
+                    if (line != null) System.out.println("&gt;&gt;&gt; " + line);
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

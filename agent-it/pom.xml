@@ -15,6 +15,7 @@
     the tests, and the harness that starts these programs and real servers.
   -->
   <properties>
+    <demo.phase>Building the demo</demo.phase>
     <jmh.version>1.37</jmh.version>
     <!-- The stand-in store has private fields that only the agent reads. -->
     <error-prone.options>-Xep:UnusedVariable:OFF -Xep:UnusedMethod:OFF -Xep:DoNotCallSuggester:OFF</error-prone.options>
@@ -446,6 +447,10 @@
                   </additionalClasspathElements>
                   <cleanupDaemonThreads>false</cleanupDaemonThreads>
                   <systemProperties>
+                    <systemProperty>
+                      <key>duckdb.missing</key>
+                      <value>${duckdb.missing}</value>
+                    </systemProperty>
                     <systemProperty>
                       <key>it.agent</key>
                       <value>${project.basedir}/../agent/target/usage-telemetry-agent.jar</value>

@@ -12,6 +12,7 @@
   <name>Usage Telemetry Agent: the command line</name>
 
   <properties>
+    <demo.phase>Building the agent's command-line tool</demo.phase>
     <test.forks>2</test.forks>
     <!-- This code runs in its user's language, where %d can give other digits than 0 to 9. -->
     <error-prone.options>-Xep:DefaultLocale:ERROR</error-prone.options>

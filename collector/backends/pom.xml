@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>usage-telemetry-collector-backends</artifactId>
-  <name>Usage Telemetry Agent: the collector's back ends, Kafka and OpenSearch</name>
+  <name>Collector: the back ends, Kafka and OpenSearch</name>
 
   <dependencies>
     <dependency>

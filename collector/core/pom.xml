@@ -9,7 +9,11 @@
   </parent>
 
   <artifactId>usage-telemetry-collector-core</artifactId>
-  <name>Usage Telemetry Agent: the collector's core, from a request to the page</name>
+  <name>Collector: the core, from a request to the page</name>
+
+  <properties>
+    <demo.phase>Building the collector</demo.phase>
+  </properties>
 
   <!-- Depends on none of the agent's modules, so that it builds beside them. The module above adds
        the built-in schemas, and has the tests that need them. -->

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>usage-telemetry-collector-fleet</artifactId>
-  <name>Usage Telemetry Agent: the collector's synthetic fleet</name>
+  <name>Collector: the synthetic fleet</name>
 
   <!-- A fleet needs the built-in schemas, so its tests are in the module above. -->
 

@@ -10,7 +10,7 @@
 
   <artifactId>usage-telemetry-collector-parent</artifactId>
   <packaging>pom</packaging>
-  <name>Usage Telemetry Agent: what the collector's modules share</name>
+  <name>Collector: what its modules share</name>
 
   <properties>
     <!-- The root locale, which Main sets, and the native access that the jar's manifest allows. -->
@@ -89,4 +89,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <skipTests>${skipCollectorUnitTests}</skipTests>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -2,8 +2,11 @@ package dev.usagetelemetry.it.demo;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.host.Kafka;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
 /**
@@ -18,17 +21,19 @@ public final class Demo {
   /** Runs the demo, and fails if a scene does not go as it says. */
   public static void main(String[] unused) throws Exception {
     var directory = Files.createTempDirectory(Built.target(), "demo");
-    var operator = new OperatorScenes(directory, TestedVersions.newest("kafka"));
-    var vendor = new VendorScenes(directory);
-    System.out.println("\n>>> Fetching Apache Kafka, and starting three brokers and a collector");
+    var version = TestedVersions.newest("kafka");
+    var operator = new OperatorScenes(directory, version);
+    var scenes = new ArrayList<Callable<Scene>>(List.of(operator::sending, operator::optingOut));
+    if (!Boolean.getBoolean("duckdb.missing")) {
+      var vendor = new VendorScenes(directory);
+      scenes.addAll(List.of(vendor::oneBroker, vendor::fleet));
+    }
 
+    System.out.println(">>> Fetching Apache Kafka");
+    Kafka.classPath(version);
+    System.out.println(">>> Starting Kafka with the agent");
     var threads = Executors.newCachedThreadPool();
-    var playing =
-        List.of(
-            threads.submit(operator::sending),
-            threads.submit(operator::optingOut),
-            threads.submit(vendor::oneBroker),
-            threads.submit(vendor::fleet));
+    var playing = scenes.stream().map(threads::submit).toList();
     threads.shutdown();
     var summary = new StringBuilder();
     for (var each : playing) {
@@ -37,6 +42,6 @@ public final class Demo {
       summary.append(scene.summary());
     }
     System.out.println("\n>>> All has stopped. The logs are in " + directory);
-    System.out.println("\n>>> Summary\n\n" + summary);
+    System.out.print("\n>>> Summary\n\n" + summary);
   }
 }

@@ -73,15 +73,14 @@ final class VendorScenes {
 
   Scene fleet() throws IOException {
     var fleet = directory.resolve("fleet");
-    CollectorJar.command(
-            fleet, "fleet", "--products=kafka", "--nodes=2000", "--days=14", "--to=days")
+    CollectorJar.command(fleet, "fleet", "--products=kafka", "--nodes=500", "--days=8", "--to=days")
         .succeed();
     CollectorJar.command(fleet, "publish", "--data=days", "--to=page", advisories).succeed();
     return new Scene(
         "",
         """
 
-        The page for a synthetic fleet of 2,000 nodes, which hides groups of fewer than 20:
+        The page for a synthetic fleet of 500 nodes, which hides groups of fewer than 20:
 
             %s
         """

@@ -19,7 +19,7 @@ public final class RunElsewhere {
   public static final Map<String, String> PLACES =
       Map.ofEntries(
           entry("mvn verify", CI),
-          entry("mvn -Pdemo verify", CI),
+          entry("mvn -q -Pdemo verify", CI),
           entry("mvn -q -pl agent -am package", CI),
           entry("mvn -q -pl agent/maven-plugin -am install", VENDORS_GUIDE),
           entry("mvn -q package", VENDORS_GUIDE),
