@@ -1,4 +1,4 @@
-package dev.usagetelemetry.it.shop;
+package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,12 @@ import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.Wait;
+import dev.usagetelemetry.it.shop.MicronautShop;
+import dev.usagetelemetry.it.shop.QuarkusShop;
+import dev.usagetelemetry.it.shop.Setup;
+import dev.usagetelemetry.it.shop.Shape;
+import dev.usagetelemetry.it.shop.Shop;
+import dev.usagetelemetry.it.shop.SpringBootShop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
