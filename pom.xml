@@ -216,6 +216,10 @@
             <trimStackTrace>false</trimStackTrace>
             <argLine>${quick-jvm} ${tests.jvm-options} ${argLine}</argLine>
             <excludedEnvironmentVariables>${hiddenVariables}</excludedEnvironmentVariables>
+            <!-- Stretches the agent's timeouts (AgentThread), so that a busy machine fails no test. -->
+            <environmentVariables>
+              <UTA_INTERNAL_TIMEOUT_FACTOR>20</UTA_INTERNAL_TIMEOUT_FACTOR>
+            </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>

@@ -48,6 +48,21 @@ public class KafkaIT {
     }
   }
 
+  /**
+   * Notices a built-in section that is too slow for the agent's real timeouts. Any complete message
+   * will do, since a busy machine can delay a section of the others.
+   */
+  @Test
+  @Tag("full")
+  void sends_a_complete_message_within_the_real_timeouts() throws Exception {
+    var kafka = Kafka.alone(TestedVersions.newest("kafka"), directory);
+    try (var receiver = new Receiver();
+        var process = kafka.commandWithAgent(SOON + receiver.url()).withRealTimeouts().start()) {
+      kafka.awaitUp(process);
+      receiver.awaitMatch(ExpectedMessage.of(kafka, "alone"));
+    }
+  }
+
   @Test
   @Tag("full")
   void sends_only_visible_messages_if_the_log_drops_info() throws Exception {

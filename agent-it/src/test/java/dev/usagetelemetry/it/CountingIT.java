@@ -2,9 +2,14 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Broker;
 import dev.usagetelemetry.it.process.AgentTool;
+import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Wait;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,19 +25,23 @@ class CountingIT {
     try (var receiver = new Receiver();
         var broker = Broker.start(directory, Broker.USES, "true", everySecond(receiver))) {
       receiver.awaitAny();
-      broker.say("million");
-      assertThat(AgentTool.in(directory).succeed("preview %s", broker.pidOfJvm()))
-          .contains("\"deliveries\"");
-      broker.awaitOnConsole("done: million");
+      // On a busy machine, all calls may fall between two messages.
+      Wait.patiently("a message that was made during the calls")
+          .until(
+              () -> {
+                deliverMillion(broker);
+                return receiver.bodies().stream().anyMatch(CountingIT::hasPartOfAMillion);
+              });
+      var millions = millionsDone(broker);
       // One message may be under way, and the message after that has the last calls.
       receiver.awaitNext(message -> true);
       receiver.awaitNext(message -> true);
       var last = receiver.awaitNext(message -> true);
 
-      assertThat(sum(receiver, "/deliveries")).isEqualTo(1_000_000);
-      assertThat(sum(receiver, "/protocols/Old")).isEqualTo(250_000);
-      assertThat(sum(receiver, "/protocols/New")).isEqualTo(250_000);
-      assertThat(sum(receiver, "/protocols/Other")).isEqualTo(500_000);
+      assertThat(sum(receiver, "/deliveries")).isEqualTo(millions * 1_000_000);
+      assertThat(sum(receiver, "/protocols/Old")).isEqualTo(millions * 250_000);
+      assertThat(sum(receiver, "/protocols/New")).isEqualTo(millions * 250_000);
+      assertThat(sum(receiver, "/protocols/Other")).isEqualTo(millions * 500_000);
       assertThat(receiver.bodies())
           .filteredOn(body -> !body.contains("\"deliveries\":0"))
           .hasSizeGreaterThan(1);
@@ -47,6 +56,27 @@ class CountingIT {
   @Test
   @Tag("full")
   void only_a_section_that_says_that_it_is_slow_gets_more_time() throws Exception {
+    try (var receiver = new Receiver();
+        var broker = Broker.start(slowBroker(receiver).withRealTimeouts())) {
+      var first = receiver.awaitAny();
+      assertThat(first.at("/projects/count").asInt()).isEqualTo(12);
+      assertThat(first.has("hasty")).isFalse();
+      assertThat(broker.console()).contains("hasty (took too long)");
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void the_stretched_timeouts_of_the_tests_give_every_section_more_time() throws Exception {
+    try (var receiver = new Receiver();
+        var broker = Broker.start(slowBroker(receiver))) {
+      assertThat(receiver.awaitAny().at("/hasty/count").asInt()).as(broker.console()).isEqualTo(12);
+      assertThat(OurLines.complaints(broker.console())).isEmpty();
+    }
+  }
+
+  /** Each of the two sections takes three seconds to read. */
+  private JavaCommand slowBroker(Receiver receiver) throws IOException {
     var message =
         """
         "slow": "projects",
@@ -55,13 +85,24 @@ class CountingIT {
           "hasty": { "count": { "count": "server.projectCount()" } }
         }
         """;
-    try (var receiver = new Receiver();
-        var broker = Broker.start(directory, message, "true", everySecond(receiver))) {
-      var first = receiver.awaitAny();
-      assertThat(first.at("/projects/count").asInt()).isEqualTo(12);
-      assertThat(first.has("hasty")).isFalse();
-      assertThat(broker.console()).contains("hasty (took too long)");
-    }
+    return Broker.command(directory, message, "true", everySecond(receiver));
+  }
+
+  /** Makes the broker take a million calls, and asks for a preview meanwhile. */
+  private void deliverMillion(JavaProcess broker) throws IOException {
+    var before = millionsDone(broker);
+    broker.say("million");
+    assertThat(AgentTool.in(directory).succeed("preview %s", broker.pidOfJvm()))
+        .contains("\"deliveries\"");
+    Wait.until("a million calls", () -> millionsDone(broker) > before);
+  }
+
+  private static long millionsDone(JavaProcess broker) {
+    return broker.console().lines().filter("done: million"::equals).count();
+  }
+
+  private static boolean hasPartOfAMillion(String body) {
+    return Receiver.parse(body).at("/deliveries").asLong(0) % 1_000_000 != 0;
   }
 
   private static String everySecond(Receiver receiver) {

@@ -108,8 +108,9 @@ class InvalidInputIT {
   void omits_a_failing_field_each_time_and_logs_why(String path, String said) throws Exception {
     var profile = profile("com.example.eventstore.Node.onStart()", path);
     var store = new EventStore(directory);
-    try (var process =
-        store.start(store.command("first-report=PT0.1S,interval=PT1S,profiles=" + profile))) {
+    var command = store.command("first-report=PT0.1S,interval=PT1S,profiles=" + profile);
+    var hangs = said.contains("took too long");
+    try (var process = store.start(hangs ? command.withRealTimeouts() : command)) {
       var leftOut = "Usage telemetry: left out because they could not be read: " + said + "\n";
       awaitLog(store, leftOut);
       Wait.until(

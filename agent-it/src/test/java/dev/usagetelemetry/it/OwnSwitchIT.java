@@ -81,7 +81,8 @@ class OwnSwitchIT {
 
   private JavaProcess start(String position, Receiver receiver, String more) throws IOException {
     var settings = "first-report=PT1S,interval=PT1S,endpoint=" + receiver.url() + more;
-    return Broker.start(directory, Broker.USES, position, settings);
+    var command = Broker.command(directory, Broker.USES, position, settings);
+    return Broker.start(position.equals("late") ? command.withRealTimeouts() : command);
   }
 
   private static int timesLogged(JavaProcess broker) {

@@ -7,7 +7,7 @@ import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Broker;
 import dev.usagetelemetry.it.process.AgentTool;
-import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +30,7 @@ class PassingMomentsIT {
   @Test
   void a_scrape_of_jmx_exporter_does_not_ask_the_server() throws Exception {
     try (var receiver = new Receiver();
-        var broker = start(Broker.USES, "PT1H", receiver, exporter())) {
+        var broker = Broker.start(command(Broker.USES, "PT1H", receiver).option(exporter()))) {
       receiver.awaitAny();
       broker.say("late");
       broker.awaitOnConsole("done: late");
@@ -43,7 +43,9 @@ class PassingMomentsIT {
   @Test
   void messages_resume_once_a_switch_answers_again() throws Exception {
     try (var receiver = new Receiver();
-        var broker = start(Broker.USES, "PT1S", receiver, exporter())) {
+        var broker =
+            Broker.start(
+                command(Broker.USES, "PT1S", receiver).option(exporter()).withRealTimeouts())) {
       receiver.awaitAny();
       broker.say("late");
       broker.awaitOnConsole(HANGS);
@@ -62,7 +64,7 @@ class PassingMomentsIT {
   @Test
   void a_no_that_comes_after_the_deadline_still_counts() throws Exception {
     try (var receiver = new Receiver();
-        var broker = start(Broker.USES, "PT1S", receiver)) {
+        var broker = Broker.start(command(Broker.USES, "PT1S", receiver).withRealTimeouts())) {
       receiver.awaitAny();
       broker.say("late no");
       broker.awaitOnConsole(HANGS);
@@ -84,7 +86,11 @@ class PassingMomentsIT {
         "message": { "cluster": { "nodeId": { "id": "server.statistics" } } }
         """;
     try (var receiver = new Receiver();
-        var broker = start(message, "PT1H", receiver, "-DslowCryptography=true")) {
+        var broker =
+            Broker.start(
+                command(message, "PT1H", receiver)
+                    .option("-DslowCryptography=true")
+                    .withRealTimeouts())) {
       assertThat(receiver.awaitAny().at("/cluster").has("nodeId")).as(broker.console()).isTrue();
     }
   }
@@ -97,7 +103,7 @@ class PassingMomentsIT {
         "message": { "deliveries": { "count": "deliveries", "deprecated": { "removal": "3.0" } } }
         """;
     try (var receiver = new Receiver();
-        var broker = start(message, "PT1H", receiver)) {
+        var broker = Broker.start(command(message, "PT1H", receiver))) {
       receiver.awaitAny();
 
       broker.say("million");
@@ -111,10 +117,10 @@ class PassingMomentsIT {
     }
   }
 
-  private JavaProcess start(String message, String interval, Receiver receiver, String... options)
+  private JavaCommand command(String message, String interval, Receiver receiver)
       throws IOException {
     var settings = "first-report=PT1S,interval=" + interval + ",endpoint=" + receiver.url();
-    return Broker.start(directory, message, "true", settings, options);
+    return Broker.command(directory, message, "true", settings);
   }
 
   /** It reads every attribute of every bean, and shows the one that its rule names. */

@@ -27,7 +27,8 @@ final class Running implements AutoCloseable {
     var port = Ports.free(1).get(0);
     visitor = new Visitor(port);
     // A shell that starts the tests in the background makes their children ignore these signals.
-    var command = new JavaCommand(folder).under("env", "--default-signal=HUP,INT");
+    var command =
+        new JavaCommand(folder).withRealTimeouts().under("env", "--default-signal=HUP,INT");
     change.applyTo(command, folder);
     process = host.complete(command, folder, port).start();
     begin = System.nanoTime();

@@ -131,26 +131,33 @@ public final class Broker {
 
   private Broker() {}
 
+  /** Starts a {@link #command} with these arguments; returns when the broker is up. */
+  public static JavaProcess start(
+      Path directory, String message, String statistics, String settings) throws IOException {
+    return start(command(directory, message, statistics, settings));
+  }
+
+  /** Starts a {@link #command}; returns when the broker is up. */
+  public static JavaProcess start(JavaCommand command) throws IOException {
+    var process = command.start();
+    process.awaitOnConsole("started");
+    return process;
+  }
+
   /**
-   * Starts it with the agent; returns when it is up.
+   * Returns the command that runs the broker with the agent. The JVM option {@code
+   * -DslowCryptography=true} delays the first use of a MAC.
    *
    * @param message the part of its profile that says what to report
    * @param statistics its switch: true, false, unknown, failing or late
-   * @param options of the JVM; {@code -DslowCryptography=true} delays the first use of a MAC
    */
-  public static JavaProcess start(
-      Path directory, String message, String statistics, String settings, String... options)
-      throws IOException {
+  public static JavaCommand command(
+      Path directory, String message, String statistics, String settings) throws IOException {
     var folder = Files.createDirectories(directory.resolve("broker"));
     var source = Files.writeString(folder.resolve("Server.java"), PROGRAM);
     var profile = Files.writeString(directory.resolve("broker.json"), PROFILE.formatted(message));
-    var process =
-        new JavaCommand(directory)
-            .option(options)
-            .program(Built.jdk().resolve("bin/java"), source.toString(), statistics)
-            .agent("profiles=" + profile + "," + settings)
-            .start();
-    process.awaitOnConsole("started");
-    return process;
+    return new JavaCommand(directory)
+        .program(Built.jdk().resolve("bin/java"), source.toString(), statistics)
+        .agent("profiles=" + profile + "," + settings);
   }
 }

@@ -23,10 +23,13 @@ public final class JavaCommand {
   /** Not for the JVM of a script: the script may choose a collector, and a JVM refuses two. */
   private static final String QUICK_COLLECTOR = "-XX:+UseSerialGC";
 
+  /** The agent multiplies its timeouts by this variable. Scripts and its commands pass it on. */
+  private static final String TIMEOUT_FACTOR = "UTA_INTERNAL_TIMEOUT_FACTOR";
+
   private final Path directory;
   private final List<String> jvmOptions = new ArrayList<>();
   private final List<String> program = new ArrayList<>();
-  private final Map<String, String> environment = new HashMap<>();
+  private final Map<String, String> environment = new HashMap<>(Map.of(TIMEOUT_FACTOR, "20"));
   private final List<String> prefix = new ArrayList<>();
   private boolean keepsLedger;
   private boolean quick = true;
@@ -77,6 +80,15 @@ public final class JavaCommand {
   /** Uses the JVM's default compilers and collector, for measurements. */
   public JavaCommand withJvmDefaults() {
     quick = false;
+    return this;
+  }
+
+  /**
+   * Leaves the agent its real timeouts, for a test of them. All other tests stretch the timeouts,
+   * so that a busy machine does not make the agent leave out a section or give up a message.
+   */
+  public JavaCommand withRealTimeouts() {
+    environment.remove(TIMEOUT_FACTOR);
     return this;
   }
 

@@ -37,8 +37,8 @@ class FleetIT {
   private static final Duration OVER_A_MINUTE = Duration.ofSeconds(70);
 
   /**
-   * The agent leaves out a section that takes over two seconds, and each server sends only one
-   * message here. So the servers must not starve each other of processor time.
+   * The agent leaves out a section that takes too long, and each server sends only one message
+   * here. So the servers must not starve each other of processor time.
    */
   private static final int SERVERS_AT_ONCE =
       Math.min(5, Runtime.getRuntime().availableProcessors());

@@ -3,6 +3,8 @@ package dev.usagetelemetry.instrument;
 import dev.usagetelemetry.java8.AsWritten;
 import dev.usagetelemetry.java8.InheritedLocals;
 import java.security.PrivilegedAction;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A low-priority daemon thread that inherits nothing from the server thread that creates it. A
@@ -11,6 +13,13 @@ import java.security.PrivilegedAction;
  * as Maven's {@code exec:java} does.
  */
 public final class AgentThread extends Thread implements Thread.UncaughtExceptionHandler {
+
+  /**
+   * The environment variable by which the project's tests multiply the timeouts, so that a busy
+   * machine fails no test. It is no setting, since a longer reading can hold a server's lock
+   * longer. The name must not resemble a setting's, or the agent would check it for a typo.
+   */
+  private static final String TIMEOUT_FACTOR = "UTA_INTERNAL_TIMEOUT_FACTOR";
 
   private volatile boolean cancelled;
 
@@ -68,6 +77,28 @@ public final class AgentThread extends Thread implements Thread.UncaughtExceptio
       thread.setContextClassLoader(null);
       thread.setUncaughtExceptionHandler(thread);
       return thread;
+    }
+  }
+
+  /**
+   * Returns a timeout for work on the agent's threads: that many seconds, unless a test stretches
+   * it. This method has no class of its own, because a server's start would have to load that.
+   */
+  public static Duration timeoutOfSeconds(long seconds) {
+    try {
+      return Duration.ofSeconds(seconds * factorOf(System.getenv(TIMEOUT_FACTOR)));
+    } catch (RuntimeException denied) {
+      return Duration.ofSeconds(seconds);
+    }
+  }
+
+  /** Parses a whole number from 1 to 100, and returns 1 for any other text. */
+  static int factorOf(@Nullable String text) {
+    try {
+      var factor = text == null ? 1 : Integer.parseInt(text);
+      return factor >= 1 && factor <= 100 ? factor : 1;
+    } catch (RuntimeException noNumber) {
+      return 1;
     }
   }
 

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.usagetelemetry.file.OpenFiles;
 import dev.usagetelemetry.file.UnusableFile;
+import dev.usagetelemetry.instrument.AgentThread;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +27,7 @@ import java.util.List;
  */
 public final class Ledger {
 
-  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration LOCK_TIMEOUT = AgentThread.timeoutOfSeconds(5);
 
   private final LedgerFiles files;
   private final Duration timeout;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BriefThreadLog implements Output {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = AgentThread.timeoutOfSeconds(10);
 
   /**
    * The name has 15 characters, since Spring Boot's log shows only that many of a thread's name.

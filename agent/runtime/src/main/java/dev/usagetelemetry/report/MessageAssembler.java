@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.expression.Absence;
 import dev.usagetelemetry.expression.Readings;
+import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.IdLifetime;
@@ -35,16 +36,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageAssembler {
 
-  static final Duration PART_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10);
+  static final Duration PART_TIMEOUT = AgentThread.timeoutOfSeconds(2);
+  private static final Duration TOTAL_TIMEOUT = AgentThread.timeoutOfSeconds(10);
 
   /**
    * The timeout for each part of a message that the profile marks as slow. These parts are read
    * last, and take no time from the others.
    */
-  private static final Duration SLOW_PART_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration SLOW_PART_TIMEOUT = AgentThread.timeoutOfSeconds(30);
 
-  private static final Duration SLOW_TOTAL_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration SLOW_TOTAL_TIMEOUT = AgentThread.timeoutOfSeconds(60);
 
   private static final String UNUSED = "the operands and the pseudonymKey";
 

@@ -32,7 +32,7 @@ public final class Transmission {
    * The time limit for a whole attempt to send, including the DNS lookup. Opening the TCP
    * connection may take half of it.
    */
-  static final Duration TIMEOUT = Duration.ofSeconds(10);
+  static final Duration TIMEOUT = AgentThread.timeoutOfSeconds(10);
 
   /**
    * How long to wait for the sending thread to notice that its socket is closed. It needs well

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.model.PseudonymKeys;
 import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageSource {
 
-  private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration KEY_TIMEOUT = AgentThread.timeoutOfSeconds(2);
 
   private final AgentContext context;
   private final Server server;

@@ -2,6 +2,7 @@ package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.framework.Configurations;
 import dev.usagetelemetry.framework.UnreadApplications;
+import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Applications;
@@ -24,13 +25,13 @@ import java.util.function.Predicate;
  */
 final class Switches {
 
-  private static final Duration SWITCH_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration SWITCH_TIMEOUT = AgentThread.timeoutOfSeconds(2);
 
   /**
    * The timeout for reading all applications' configurations. It is generous, since a server may
    * have many, and be busy starting them.
    */
-  private static final Duration CONFIGURATION_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration CONFIGURATION_TIMEOUT = AgentThread.timeoutOfSeconds(10);
 
   private static final List<String> USUAL_NAMES =
       List.of("usage.telemetry.optout", "usage.telemetry.opt-out", "usage.telemetry.enabled");

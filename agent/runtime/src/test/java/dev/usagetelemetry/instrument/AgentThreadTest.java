@@ -8,6 +8,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentThreadTest {
 
@@ -19,6 +22,19 @@ class AgentThreadTest {
   }
 
   private record Woken(Thread thread, WeakReference<ClassLoader> by) {}
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 20, 100})
+  void a_test_can_stretch_the_timeouts_by_a_whole_factor(int factor) {
+    assertThat(AgentThread.factorOf(Integer.toString(factor))).isEqualTo(factor);
+  }
+
+  @ParameterizedTest
+  @NullAndEmptySource
+  @ValueSource(strings = {"0", "-2", "101", "1.5", "twice", "99999999999999999999"})
+  void a_missing_or_bad_factor_leaves_the_timeouts_as_they_are(String factor) {
+    assertThat(AgentThread.factorOf(factor)).isOne();
+  }
 
   /**
    * Up to JDK 23, a thread keeps the class loaders of the code that was on the stack at its
