@@ -45,18 +45,20 @@ class ReferenceMessageIT {
       receiver.awaitAny();
       process.say("project start PLANTED-projection");
       process.say("subscribe PLANTED-stream PLANTED-group");
-      var more = receiver.awaitNext("{projections: {customProjectionCount: 1}}");
-      assertThat(more.at("/projections/totalRunningCount").asInt()).isEqualTo(6);
-      assertThat(more.at("/persistentSubscriptions/count").asInt()).isEqualTo(1);
+      // A message that is read during a change can show only a part of that change.
+      receiver.awaitNext(
+          """
+          {projections: {customProjectionCount: 1, totalRunningCount: 6},
+           persistentSubscriptions: {count: 1}}
+          """);
       process.say("subscribe PLANTED-other PLANTED-group");
       receiver.awaitNext("{persistentSubscriptions: {count: 2}}");
       process.say("unsubscribe PLANTED-stream PLANTED-group");
       receiver.awaitNext("{persistentSubscriptions: {count: 1}}");
 
       process.say("lose-leader");
-      var leaderless = receiver.awaitNext("{cluster: {nodeState: 'Follower'}}");
-      assertThat(leaderless.at("/cluster/leaderId").asString())
-          .isEqualTo("00000000-0000-0000-0000-000000000000");
+      receiver.awaitNext(
+          "{cluster: {nodeState: 'Follower', leaderId: '00000000-0000-0000-0000-000000000000'}}");
       Planted.assertNotInMessages(receiver.bodies());
     }
   }

@@ -138,6 +138,8 @@ class ShownOrNotSentIT {
                     .option(logging)
                     .under("/bin/sh", "-c", "\"$@\" " + redirection, "sh"))) {
       receiver.awaitAny();
+      // The pipe's reader may lag behind the message.
+      process.awaitOnConsole("Sending usage telemetry");
 
       assertThat(process.console())
           .containsOnlyOnce("collects usage data")

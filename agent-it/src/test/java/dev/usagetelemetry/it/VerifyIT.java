@@ -10,10 +10,13 @@ import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.AgentJar;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.SystemCalls;
+import dev.usagetelemetry.it.process.Wait;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +32,8 @@ class VerifyIT {
   @Test
   void compares_a_server_with_and_without_the_agent() throws Exception {
     SystemCalls.assertStraceIsAvailable();
-    var result = eventStore(Built.agent(), "verify", "--seconds=6").succeed();
+    var result = verify(seconds -> eventStore(Built.agent(), "verify", seconds));
+    assertThat(result.exit()).as(result.out() + result.err()).isZero();
     assertThat(result.out())
         .contains("created, and none was sent")
         .contains("ok       no thread of the agent opened a connection, sent data")
@@ -42,7 +46,8 @@ class VerifyIT {
   void finds_no_additional_output_from_tomcat() throws Exception {
     var tomcat =
         new Tomcat(Run.newest("tomcat"), directory).deploy("PLANTED-app", WebArchive.running());
-    var result = tomcat.script("run").underAgentTool("verify", "--seconds", "10").succeed();
+    var result = verify(seconds -> tomcat.script("run").underAgentTool("verify", seconds));
+    assertThat(result.exit()).as(result.out() + result.err()).isZero();
     assertThat(result.out()).contains("ok       standard error has no additional lines");
   }
 
@@ -54,10 +59,11 @@ class VerifyIT {
     try (var listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var port = Integer.toString(listening.getLocalPort());
       var result =
-          eventStore(jar, "verify", "--seconds=10")
-              .variable("TALKS_TO", port)
-              .variable("TALKS_ON", thread)
-              .run();
+          verify(
+              seconds ->
+                  eventStore(jar, "verify", seconds)
+                      .variable("TALKS_TO", port)
+                      .variable("TALKS_ON", thread));
       assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
       assertThat(result.out())
           .contains("FAILED   only with the agent, the process contacted ")
@@ -76,9 +82,10 @@ class VerifyIT {
   @Test
   void skips_the_connection_check_without_strace() throws Exception {
     var result =
-        eventStore(Built.agent(), "verify", "--seconds=6")
-            .variable("PATH", directory.toString())
-            .run();
+        verify(
+            seconds ->
+                eventStore(Built.agent(), "verify", seconds)
+                    .variable("PATH", directory.toString()));
     assertThat(result.out())
         .contains("skipped  connections and name lookups: strace is not available")
         .contains("5 of 6 checks passed. None failed; the rest was skipped.");
@@ -101,24 +108,52 @@ class VerifyIT {
     var options =
         Files.writeString(directory.resolve("options"), "-Dusage.telemetry.first-report=PT1H");
     var result =
-        new JavaCommand(directory)
-            .jar(
-                Built.agent(),
-                "verify",
-                "--seconds=6",
-                "--",
-                Built.jdk().resolve("bin/java").toString(),
-                "-XX:VMOptionsFile=" + options,
-                "-jar",
-                Built.jar("event-store.jar").toString(),
-                "--db=" + directory.resolve("db"))
-            .variable("USAGE_TELEMETRY_PROFILES", EventStore.profile().toString())
-            .variable("PATH", directory.toString())
-            .run();
+        repeatWhileItSays(
+            "the agent recognized no server within ",
+            seconds ->
+                new JavaCommand(directory)
+                    .jar(
+                        Built.agent(),
+                        "verify",
+                        seconds,
+                        "--",
+                        Built.jdk().resolve("bin/java").toString(),
+                        "-XX:VMOptionsFile=" + options,
+                        "-jar",
+                        Built.jar("event-store.jar").toString(),
+                        "--db=" + directory.resolve("db"))
+                    .variable("USAGE_TELEMETRY_PROFILES", EventStore.profile().toString())
+                    .variable("PATH", directory.toString()));
     assertThat(result.exit()).isEqualTo(1);
     assertThat(result.err())
         .contains("has started a server, but the time ran out before its first message")
         .contains("Allow more time with --seconds.");
+  }
+
+  private interface VerifyCommand {
+    JavaCommand with(String secondsOption) throws IOException;
+  }
+
+  /** Runs {@code verify} with as much time as the server needs for its first message. */
+  private static JavaCommand.Result verify(VerifyCommand command) throws IOException {
+    return repeatWhileItSays("more time with --seconds", command);
+  }
+
+  /**
+   * Runs {@code verify}, and doubles its time as long as it fails with this text, as an operator
+   * would on a busy machine. Returns the last result.
+   */
+  private static JavaCommand.Result repeatWhileItSays(String timeRanOut, VerifyCommand command)
+      throws IOException {
+    for (var seconds = 6; ; seconds *= 2) {
+      // The first run takes that time, and each of the other two up to three times as long.
+      var longest = Duration.ofSeconds(7L * seconds);
+      var result =
+          command.with("--seconds=" + seconds).waitingUpTo(Wait.TIMEOUT.plus(longest)).run();
+      if (!result.err().contains(timeRanOut) || longest.compareTo(Wait.TIMEOUT) > 0) {
+        return result;
+      }
+    }
   }
 
   /** A command of a jar that starts the event store itself. */

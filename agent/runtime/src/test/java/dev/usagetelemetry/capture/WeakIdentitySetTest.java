@@ -1,8 +1,8 @@
 package dev.usagetelemetry.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.Wait;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class WeakIdentitySetTest {
     var kept = new Hostile();
     set.add(kept);
     set.add(new Hostile());
-    await()
+    Wait.patiently()
         .until(
             () -> {
               System.gc();

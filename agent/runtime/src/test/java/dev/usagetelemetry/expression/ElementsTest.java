@@ -3,6 +3,7 @@ package dev.usagetelemetry.expression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.reflect.ManyValues;
 import dev.usagetelemetry.reflect.Members;
@@ -81,7 +82,7 @@ class ElementsTest {
     Iterable<Integer> endless = () -> Stream.generate(next).iterator();
     var reading = new FutureTask<>(() -> elements.of(endless));
     AgentThread.of("usage-telemetry-test", reading).start();
-    assertThatThrownBy(() -> reading.get(30, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> reading.get(Wait.TIMEOUT_SECONDS, TimeUnit.SECONDS))
         .hasCause(new ReadingFailed("took too long"));
     assertThat(taken).hasValue(10);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Profile;
@@ -375,7 +376,7 @@ class PureReadingsTest {
   }
 
   @Test
-  @Timeout(10)
+  @Timeout(Wait.TIMEOUT_SECONDS)
   void lets_that_each_use_the_one_before_twice_take_no_time() throws Exception {
     var lets = new StringBuilder("\"a0\": \"missing.x\"");
     for (var i = 1; i < 60; i++) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.usagetelemetry.Wait;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs in a separate thread, so that a test that waits for a pipe fails instead of hanging. */
-@Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = Wait.TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NamedFileTest {
 
   private static final int BOUND = 2048;
@@ -61,7 +62,7 @@ class NamedFileTest {
   void rejects_a_named_pipe_without_waiting_for_it() throws Exception {
     var pipe = folder.resolve("pipe");
     var made = new ProcessBuilder("mkfifo", pipe.toString()).start();
-    assertThat(made.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(made.waitFor(Wait.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(made.exitValue()).isZero();
     assertRefused(pipe, "is not a regular file");
     assertRefused(Files.createSymbolicLink(folder.resolve("link"), pipe), "is not a regular file");

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.ledger.Entry.Evidence;
@@ -376,7 +377,7 @@ class LedgerTest {
   }
 
   @Test
-  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = Wait.TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "mkfifo")
   void does_not_wait_for_a_pipe_in_place_of_the_ledger() throws Exception {
     var lock = new LedgerFiles(file()).lock();

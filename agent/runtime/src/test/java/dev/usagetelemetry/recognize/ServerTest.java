@@ -1,8 +1,8 @@
 package dev.usagetelemetry.recognize;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import java.util.List;
@@ -110,13 +110,14 @@ class ServerTest {
   void only_a_start_after_a_stop_resets_the_uptime() {
     server.started();
     // Long enough to tell two starts apart on any machine.
-    long before = await().until(server::uptimeNanos, nanos -> nanos >= 50_000_000);
+    long before = Wait.patiently().until(server::uptimeNanos, nanos -> nanos >= 50_000_000);
     server.started();
     assertThat(server.uptimeNanos()).isGreaterThanOrEqualTo(before);
 
     server.stopping();
+    var stoppedAt = System.nanoTime();
     server.started();
-    assertThat(server.uptimeNanos()).isLessThan(before);
+    assertThat(server.uptimeNanos()).isBetween(0L, System.nanoTime() - stoppedAt);
   }
 
   private static List<Hook> hooks(String captures) {

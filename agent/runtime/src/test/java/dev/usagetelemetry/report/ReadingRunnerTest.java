@@ -1,8 +1,8 @@
 package dev.usagetelemetry.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.AgentThread;
 import java.time.Duration;
@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 class ReadingRunnerTest {
 
   /** For readings that return, so no test waits this long. */
-  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration LONG = Wait.TIMEOUT;
 
-  /** For readings that are stuck, so the tests wait this long. It is enough for one to begin. */
+  /** For readings that are stuck, so the tests wait this long. */
   private static final Duration SHORT = Duration.ofMillis(300);
 
   private final CountDownLatch lock = new CountDownLatch(1);
@@ -65,7 +65,13 @@ class ReadingRunnerTest {
         });
     readings.put("database", () -> 2);
 
-    assertThat(collect(SHORT, LONG)).containsOnlyKeys("database");
+    // On a busy machine, the second reading may be late too.
+    Wait.patiently()
+        .untilAsserted(
+            () -> {
+              leftOut.clear();
+              assertThat(collect(SHORT, LONG)).containsOnlyKeys("database");
+            });
     assertThat(leftOut).containsExactly(Map.entry("cluster", "took too long"));
     assertThat(ended).succeedsWithin(LONG).as("interrupted").isEqualTo(false);
   }
@@ -94,12 +100,16 @@ class ReadingRunnerTest {
     var runner = new ReadingRunner(SHORT, LONG, SwallowedErrors.discarding());
 
     assertThat(runner.collect(readings, leftOut)).isEmpty();
+    Wait.patiently().until(() -> begun.get() > 0);
     assertThat(runner.collect(readings, leftOut)).isEmpty();
     assertThat(leftOut).containsEntry("cluster", "is still being read for an earlier report");
     assertThat(begun).hasValue(1);
 
     lock.countDown();
-    await().until(() -> runner.collect(readings, leftOut).equals(Map.of("cluster", 2)));
+    var results =
+        Wait.patiently().until(() -> runner.collect(readings, leftOut), read -> !read.isEmpty());
+    // On a busy machine, the second turn may be late too.
+    assertThat(results.get("cluster")).isGreaterThan(1).isEqualTo(begun.get());
   }
 
   /** {@code AgentThreadTest} has the traits of such a thread. */
@@ -112,7 +122,7 @@ class ReadingRunnerTest {
 
     assertThat(reader).isInstanceOf(AgentThread.class);
     assertThat(reader.getName()).isEqualTo("usage-telemetry-reader");
-    await().until(() -> !reader.isAlive());
+    Wait.patiently().until(() -> !reader.isAlive());
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.consent.Disclosure;
@@ -516,7 +516,7 @@ class TelemetryLoopTest {
   }
 
   @Test
-  @Timeout(20)
+  @Timeout(Wait.TIMEOUT_SECONDS)
   void a_confirmation_waits_for_the_attempt_that_is_under_way() throws Exception {
     var command = new Thread(() -> loop.consentAfterAttempt());
     var states = new ArrayList<Thread.State>();
@@ -524,7 +524,7 @@ class TelemetryLoopTest {
     duringAttempt =
         () -> {
           command.start();
-          states.add(await().until(command::getState, settled::contains));
+          states.add(Wait.patiently().until(command::getState, settled::contains));
         };
 
     run(Duration.ofHours(2));
@@ -730,7 +730,7 @@ class TelemetryLoopTest {
 
   /** This test and the next one run the loop on its thread, with the JVM's own clock. */
   @Test
-  @Timeout(20)
+  @Timeout(Wait.TIMEOUT_SECONDS)
   void an_interrupt_neither_ends_it_nor_makes_it_spin() throws Exception {
     loop = loop(new Ticker(), HOUR, Duration.ofHours(24));
     var thread = AgentThread.of("usage-telemetry", loop);
@@ -746,27 +746,27 @@ class TelemetryLoopTest {
   }
 
   @Test
-  @Timeout(20)
+  @Timeout(Wait.TIMEOUT_SECONDS)
   void a_server_that_starts_again_wakes_it_and_is_reported_when_the_next_one_is_due()
       throws Exception {
     loop = loop(new Ticker(), Duration.ofMillis(100), Duration.ofMillis(100));
     var thread = AgentThread.of("usage-telemetry", loop);
     thread.start();
-    await().until(() -> !reported.isEmpty());
+    Wait.patiently().until(() -> !reported.isEmpty());
     loop.serverStopped();
     awaitParked(thread);
     reported.clear();
 
     loop.serverStarted();
 
-    await().until(() -> !reported.isEmpty());
+    Wait.patiently().until(() -> !reported.isEmpty());
     loop.end();
     thread.join();
   }
 
   private static void awaitParked(Thread thread) {
     var parked = Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
-    await().until(() -> !thread.isInterrupted() && parked.contains(thread.getState()));
+    Wait.patiently().until(() -> !thread.isInterrupted() && parked.contains(thread.getState()));
   }
 
   /** Runs a new loop that has this consent from its start. */

@@ -2,20 +2,20 @@ package dev.usagetelemetry.transmit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.notice.NoticeResponse;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+@Timeout(Wait.TIMEOUT_SECONDS)
 class NoticesInAnAnswerTest {
 
   private static final String OK = "HTTP/1.1 200 OK\r\n";
@@ -86,8 +86,8 @@ class NoticesInAnAnswerTest {
       var asking = message(Format.JSON).askingForNotices();
       var briefly = new Sending(Sending.BRIEFLY.atMost(), Sending.NO_PROXY, new Tls(), asking);
       // On a busy machine, not even the status may come in that time.
-      Awaitility.await().forever().until(() -> briefly.to(stalled.url()).equals(WITHOUT_NOTICES));
-      Awaitility.await().forever().until(() -> Sending.agentThreads().isEmpty());
+      Wait.patiently().until(() -> briefly.to(stalled.url()).equals(WITHOUT_NOTICES));
+      Wait.patiently().until(() -> Sending.agentThreads().isEmpty());
     }
   }
 

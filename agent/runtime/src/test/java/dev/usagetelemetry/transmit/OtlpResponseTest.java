@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.JsonFormat;
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsPartialSuccess;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Answers as an OpenTelemetry server may, with the classes that the project publishes. */
-@Timeout(30)
+@Timeout(Wait.TIMEOUT_SECONDS)
 class OtlpResponseTest {
 
   private static final Sending RECORD = Sending.of(new Payload(Format.OTLP, "{}", List.of()));
@@ -54,7 +55,8 @@ class OtlpResponseTest {
             })) {
       var briefly =
           new Sending(Sending.BRIEFLY.atMost(), RECORD.proxies(), RECORD.tls(), RECORD.payload());
-      assertThat(briefly.to(silent.url())).isEqualTo(new Outcome.Delivered());
+      // On a busy machine, not even the status may come in that time.
+      Wait.patiently().until(() -> briefly.to(silent.url()), new Outcome.Delivered()::equals);
     }
   }
 

@@ -17,7 +17,10 @@ record Sending(Duration atMost, ProxySettings proxies, Tls tls, Payload payload)
   static final Clock CLOCK = Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
   static final ProxySettings NO_PROXY = new ProxySettings(name -> null, name -> null);
 
-  /** With the agent's own deadline, so that a busy machine does not fail a test. */
+  /**
+   * With the agent's own timeout, which the build stretches so that a busy machine does not fail a
+   * test.
+   */
   static final Sending MESSAGE =
       new Sending(
           Transmission.TIMEOUT, NO_PROXY, new Tls(), new Payload("{\"version\":\"1.0.0ü\"}"));

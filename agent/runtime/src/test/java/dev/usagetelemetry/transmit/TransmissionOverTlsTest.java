@@ -3,6 +3,7 @@ package dev.usagetelemetry.transmit;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.net.ProxySelector;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends over TLS, directly and through a proxy. */
-@Timeout(30)
+@Timeout(Wait.TIMEOUT_SECONDS)
 class TransmissionOverTlsTest {
 
   private static final String OK = "HTTP/1.1 200 OK\r\n\r\n";
@@ -31,7 +31,7 @@ class TransmissionOverTlsTest {
 
   @AfterEach
   void no_agent_thread_remains() {
-    Awaitility.await().until(() -> Sending.agentThreads().isEmpty());
+    Wait.patiently().until(() -> Sending.agentThreads().isEmpty());
   }
 
   @Test

@@ -3,12 +3,12 @@ package dev.usagetelemetry.transmit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,14 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends to endpoints that answer, whatever their answer is worth. */
-@Timeout(30)
+@Timeout(Wait.TIMEOUT_SECONDS)
 class TransmissionTest {
 
   private static final Outcome DELIVERED = new Outcome.Delivered();
 
   @AfterEach
   void no_thread_of_ours_remains() {
-    Awaitility.await().until(() -> Sending.agentThreads().isEmpty());
+    Wait.patiently().until(() -> Sending.agentThreads().isEmpty());
   }
 
   @ParameterizedTest

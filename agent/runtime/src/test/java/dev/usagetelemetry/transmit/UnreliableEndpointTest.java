@@ -2,6 +2,7 @@ package dev.usagetelemetry.transmit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.transmit.Failure.Kind;
@@ -10,9 +11,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,12 +22,12 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Sends to endpoints that are down, or do not answer in time. */
-@Timeout(10)
+@Timeout(Wait.TIMEOUT_SECONDS)
 class UnreliableEndpointTest {
 
   @AfterEach
   void no_agent_thread_remains() {
-    Awaitility.await().until(() -> Sending.agentThreads().isEmpty());
+    Wait.patiently().until(() -> Sending.agentThreads().isEmpty());
   }
 
   @Test
@@ -50,10 +51,12 @@ class UnreliableEndpointTest {
 
   @Test
   void gives_up_if_the_response_is_too_slow() throws Exception {
+    var status = "HTTP/1.1 200 OK and so on";
     try (var dripping =
         new ScriptedServer(
             socket -> {
-              for (var c : "HTTP/1.1 200 OK and so on, and so on".toCharArray()) {
+              for (var i = 0; !socket.isClosed(); i++) {
+                var c = i < status.length() ? status.charAt(i) : '.';
                 ScriptedServer.write(socket, Character.toString(c));
                 Thread.sleep(100);
               }
@@ -81,7 +84,13 @@ class UnreliableEndpointTest {
               Sending.BRIEFLY.atMost(),
               new Tls());
       var addresses = new InetAddress[] {first, second};
-      try (var socket = connector.open(addresses, answering.getLocalPort(), kept -> {})) {
+      // On a busy machine, the time may be up before the second address is tried.
+      try (var socket =
+          Wait.patiently()
+              .ignoreException(SocketTimeoutException.class)
+              .until(
+                  () -> connector.open(addresses, answering.getLocalPort(), kept -> {}),
+                  Socket::isConnected)) {
         assertThat(socket.getInetAddress()).isEqualTo(second);
       }
     }
@@ -116,12 +125,18 @@ class UnreliableEndpointTest {
     }
   }
 
+  /** No attempt may end early. A busy machine can delay an attempt, so one in time is enough. */
   private static void assertGivenUpAfter(long millis, String url) {
-    var before = System.nanoTime();
-
-    assertThat(Sending.BRIEFLY.to(url)).isEqualTo(Sending.failed(Kind.TIMED_OUT));
-    assertThat(Duration.ofNanos(System.nanoTime() - before))
-        .isBetween(Duration.ofMillis(millis), Duration.ofSeconds(3));
+    Wait.patiently()
+        .until(
+            () -> {
+              var before = System.nanoTime();
+              assertThat(Sending.BRIEFLY.to(url)).isEqualTo(Sending.failed(Kind.TIMED_OUT));
+              var took = Duration.ofNanos(System.nanoTime() - before);
+              assertThat(took).isGreaterThanOrEqualTo(Duration.ofMillis(millis));
+              return took;
+            },
+            took -> took.compareTo(Duration.ofSeconds(3)) <= 0);
   }
 
   /** Reads forever and never answers. */

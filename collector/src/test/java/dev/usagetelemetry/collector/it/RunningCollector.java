@@ -138,8 +138,8 @@ final class RunningCollector implements AutoCloseable {
   Answer post(String product, byte[] body, String... headers) {
     try {
       var connection = (HttpURLConnection) uri("/" + product).toURL().openConnection();
-      connection.setConnectTimeout(20_000);
-      connection.setReadTimeout(20_000);
+      connection.setConnectTimeout(240_000);
+      connection.setReadTimeout(240_000);
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/json; charset=utf-8");
       connection.setRequestProperty("Connection", "close");

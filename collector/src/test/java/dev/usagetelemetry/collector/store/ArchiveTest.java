@@ -27,6 +27,9 @@ class ArchiveTest {
 
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 27);
 
+  /** Ends a test that hangs, and proves nothing about speed. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
   @Test
   @ExpectedWarnings({"2026-11-25 was not packed", "2026-11-26 was not packed"})
   void removes_expired_days_even_if_they_could_not_be_packed(@TempDir Path folder)
@@ -84,7 +87,7 @@ class ArchiveTest {
           .get();
       assertThat(store.writer().isOpen(TODAY)).isTrue();
       clock.turn(Duration.ofSeconds(1));
-      await().until(() -> !store.writer().isOpen(TODAY));
+      await().atMost(TIMEOUT).until(() -> !store.writer().isOpen(TODAY));
       new Archive(data, BUILT_IN).tidy(store.today(), Period.ofDays(9));
       assertThat(data.packedDays("kafka")).containsExactly(TODAY);
     }
@@ -98,12 +101,12 @@ class ArchiveTest {
     var archive = new Archive(data, BUILT_IN);
     try (var store = MessageStore.open(data, clock)) {
       clock.turn(Duration.ofDays(1));
-      await().until(() -> !store.writer().isOpen(TODAY));
+      await().atMost(TIMEOUT).until(() -> !store.writer().isOpen(TODAY));
       clock.turn(Duration.ofDays(-1));
       try (var reader = archive.connect(TODAY, TODAY, store.writer())) {
         assertThat(reader).isNotNull();
         assertThat(store.store(new StoredMessage("kafka", new UUID(0, 1), "{}")))
-            .succeedsWithin(Duration.ofSeconds(9));
+            .succeedsWithin(TIMEOUT);
       }
     }
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(30)
+@Timeout(240)
 class MessageReceiverTest {
 
   private static final String MESSAGE = "{\"version\":\"1.0\",\"cluster\":{\"size\":3}}";

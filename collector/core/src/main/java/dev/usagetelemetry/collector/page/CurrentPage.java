@@ -72,6 +72,7 @@ public final class CurrentPage {
   private final Callable<Figures> maker;
   private final Executor executor;
   private final Clock clock;
+  private final Duration readerTimeout;
   private @Nullable Made last;
   private @Nullable CompletableFuture<Made> next;
   private Duration tookBefore = Duration.ZERO;
@@ -84,9 +85,15 @@ public final class CurrentPage {
    * @param executor runs {@code maker}, and must have a single thread
    */
   public CurrentPage(Callable<Figures> maker, Executor executor, Clock clock) {
+    this(maker, executor, clock, MAX_WAIT);
+  }
+
+  /** Creates a cache whose readers get the last page after {@code readerTimeout} of real time. */
+  CurrentPage(Callable<Figures> maker, Executor executor, Clock clock, Duration readerTimeout) {
     this.maker = maker;
     this.executor = executor;
     this.clock = clock;
+    this.readerTimeout = readerTimeout;
   }
 
   /**
@@ -154,7 +161,7 @@ public final class CurrentPage {
     }
     return usual.compareTo(MAX_WAIT) > 0
         ? CompletableFuture.completedFuture(before)
-        : made.copy().completeOnTimeout(before, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        : made.copy().completeOnTimeout(before, readerTimeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void make(CompletableFuture<Made> to) {

@@ -28,7 +28,10 @@ class CurrentPageTest {
   private int made;
   private boolean fails;
   private Duration takes = Duration.ZERO;
-  private final CurrentPage page = new CurrentPage(this::make, work::add, clock);
+
+  /** Its readers wait for the test to make the page, however busy the machine is. */
+  private final CurrentPage page =
+      new CurrentPage(this::make, work::add, clock, Duration.ofDays(1));
 
   private Figures make() {
     if (fails) {
@@ -120,11 +123,12 @@ class CurrentPageTest {
   @Tag("full")
   @Test
   void aReaderGetsTheLastPageIfTheNextIsLate() {
-    page.json();
+    var withRealTimeout = new CurrentPage(this::make, work::add, clock);
+    withRealTimeout.json();
     work.remove().run();
     clock.turn(Duration.ofHours(1));
 
-    assertThat(page.json())
+    assertThat(withRealTimeout.json())
         .succeedsWithin(Duration.ofSeconds(30))
         .asString()
         .contains("2026-11-28");
