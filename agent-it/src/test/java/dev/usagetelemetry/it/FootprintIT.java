@@ -1,10 +1,12 @@
 package dev.usagetelemetry.it;
 
+import static dev.usagetelemetry.it.benchmark.ProcessorTimeLimit.PAIRS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
+import dev.usagetelemetry.it.benchmark.ProcessorTimeLimit;
 import dev.usagetelemetry.it.cost.Footprint;
 import dev.usagetelemetry.it.cost.KernelAccount;
 import dev.usagetelemetry.it.cost.Memory;
@@ -37,21 +39,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Limits the agent's cost, compared with an empty agent in the same run. A server's limits on
  * classes and metaspace are a tenth above what it needs. Processor time is noisy, so it is measured
- * on an idle machine ({@code mvn verify -Dmeasure=processor-time}). Its limits apply to the median
+ * on an idle machine ({@code mvn verify -Dmeasure=processor-time}). Its limits apply to the ratios
  * of a fixed number of pairs, and to the share of the agent's thread, since both figures of that
  * come from one JVM. See contributing/decisions/0012 for the measurements.
  */
 @Tag("full")
 class FootprintIT {
-
-  /**
-   * Odd, for the median. One pair says little: on an idle machine, the ratios of Tomcat's starts
-   * have a standard deviation of 0.07, and so the median of this many has one of 0.02.
-   */
-  private static final int PAIRS = 21;
-
-  /** Three such deviations above Tomcat's usual 1.09. */
-  private static final double MAX_CPU_RATIO = 1.15;
 
   private static final long MIB = 1024 * 1024;
 
@@ -100,7 +93,7 @@ class FootprintIT {
         median(ratios, ratio -> ratio),
         ratios.size(),
         ratios);
-    assertThat(median(ratios, ratio -> ratio)).isLessThanOrEqualTo(MAX_CPU_RATIO);
+    ProcessorTimeLimit.assertKept(ratios);
   }
 
   private double helloMillis(Path agent) throws IOException {
@@ -213,7 +206,7 @@ class FootprintIT {
         100 * ownThread,
         pairs);
     assertThat(ownThread).isPositive().isLessThanOrEqualTo(0.04);
-    assertThat(cpu).isLessThanOrEqualTo(MAX_CPU_RATIO);
+    ProcessorTimeLimit.assertKept(pairs.stream().map(Pair::cpuRatio).toList());
   }
 
   private Path classesLoadedWith(Path agent) {
