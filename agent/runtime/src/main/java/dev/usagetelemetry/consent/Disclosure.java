@@ -120,10 +120,10 @@ public final class Disclosure {
   private static String promise(Identity identity, Ids ids) {
     var names =
         identity.service().isEmpty()
-            ? " It holds no names"
-            : " It is labeled with the service name \""
+            ? " The data holds no names"
+            : " The data is labeled with the service name \""
                 + identity.service()
-                + "\". It holds no other names";
+                + "\". The data holds no other names";
     return (identity.isAnonymous() ? "" : names + addressesAnd(ids))
         + (identity.until().isEmpty() ? "" : " This ends on " + identity.until() + ".");
   }

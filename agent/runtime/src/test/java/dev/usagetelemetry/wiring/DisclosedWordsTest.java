@@ -34,7 +34,7 @@ class DisclosedWordsTest {
 
         Telemetry
         ---------
-        Example Ltd collects usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change at least every 90 days.
+        Example Ltd collects usage data about Apache Kafka to improve your experience. The data holds no names and no addresses, and its ids change at least every 90 days.
         To opt out, set the environment variable KAFKA_TELEMETRY_OPTOUT to true.
         For more information, see https://example.com/telemetry""");
   }
@@ -75,7 +75,8 @@ class DisclosedWordsTest {
 
   @Test
   void the_words_about_ids_follow_the_profile() throws Exception {
-    assertThat(jvm.disclosure("tomcat")).contains("It holds no names, no addresses and no ids.");
+    assertThat(jvm.disclosure("tomcat"))
+        .contains("The data holds no names, no addresses and no ids.");
     assertThat(jvm.disclosure("zookeeper")).contains("its ids change at each start.");
   }
 
@@ -107,8 +108,8 @@ class DisclosedWordsTest {
           KAFKA_TELEMETRY_OPTOUT=true | You have opted out by setting the environment variable KAFKA_TELEMETRY_OPTOUT: nothing is sent.
           endpoint=                   | Nothing is sent, since no endpoint is set.
           privacy=strict              | Example Ltd collects anonymous usage data about Apache Kafka to improve your experience.
-          ids=process                 | It holds no names and no addresses, and its ids change at each start.
-          ids=none                    | It holds no names, no addresses and no ids.
+          ids=process                 | The data holds no names and no addresses, and its ids change at each start.
+          ids=none                    | The data holds no names, no addresses and no ids.
           third-party=true            | Example Ltd (not the maker of Apache Kafka) collects usage data about Apache Kafka
           until=2999-06-30            | This ends on 2999-06-30.
           until=2020-06-30            | Nothing is sent, since this collection ended on 2020-06-30.
@@ -126,7 +127,7 @@ class DisclosedWordsTest {
 
         Telemetry
         ---------
-        Example Ltd would like to collect usage data about Apache Kafka to improve your experience. It holds no names and no addresses, and its ids change at least every 90 days.
+        Example Ltd would like to collect usage data about Apache Kafka to improve your experience. The data holds no names and no addresses, and its ids change at least every 90 days.
         Nothing is sent unless you opt in: set the environment variable KAFKA_TELEMETRY_OPTIN to true, or to FIELDS to share today's fields and no later ones.
         For more information, see https://example.com/telemetry"""
             .replace("FIELDS", jvm.fields("kafka").name()));

@@ -62,7 +62,10 @@ class ServiceLabelTest {
     jvm.arguments = arguments;
 
     assertThat(jvm.disclosure("kafka"))
-        .contains("It is labeled with the service name \"" + LABEL + "\". It holds no other names")
+        .contains(
+            "The data is labeled with the service name \""
+                + LABEL
+                + "\". The data holds no other names")
         .doesNotContain("no names", "anonymous");
   }
 
