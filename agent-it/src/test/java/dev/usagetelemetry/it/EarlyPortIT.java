@@ -32,6 +32,7 @@ class EarlyPortIT {
 
   private static final String NAMED = "product=Shop";
   private static final String SPRING_MAIN = "org.example.blog.Blog";
+  private static final String WAITS = "Usage telemetry: the first message waits up to a minute";
 
   @TempDir Path directory;
   private Receiver receiver;
@@ -72,9 +73,11 @@ class EarlyPortIT {
   @Test
   void without_an_opt_out_the_message_follows_the_start_of_the_framework() throws Exception {
     try (var server = startAndWait(NAMED, springBoot(), SPRING_MAIN)) {
+      server.awaitOnConsole(WAITS);
       assertThat(Files.readString(directory.resolve("loaded"))).doesNotContain("springframework");
       server.say("start");
       assertThat(receiver.awaitAny().path("components").has("springBoot")).isTrue();
+      assertThat(server.console()).containsOnlyOnce(WAITS);
     }
   }
 

@@ -17,7 +17,8 @@ public final class OurLines {
 
   /** What the agent explains to somebody who has asked for a quick first message. */
   private static final Pattern FOR_A_TRIAL =
-      Pattern.compile("Usage telemetry: (this message has (no|the) version|the first attempt to)");
+      Pattern.compile(
+          "Usage telemetry: (this message has (no|the) version|the first (attempt to|message waits))");
 
   private static final Pattern OURS =
       Pattern.compile(

@@ -59,6 +59,9 @@ public enum LogLine {
   NO_VERSION(
       Form.NOTE,
       "this message has no version. To report one, add the setting version, as in version=2.4.1"),
+  AWAITING_CONFIGURATION(
+      Form.NOTE,
+      "the first message waits up to a minute for the configuration of a framework such as Spring Boot, which may opt out"),
   FIRST_ATTEMPT_FAILED(
       Form.NOTE,
       "the first attempt to send this message has failed: {REASON}. The agent tries again"),

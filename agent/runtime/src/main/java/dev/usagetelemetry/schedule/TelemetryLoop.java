@@ -6,6 +6,7 @@ import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.LogText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,9 +197,13 @@ public final class TelemetryLoop implements Runnable {
       notes.add(LogLine.STOPPED_BY_COMMAND.with());
     }
     for (var note : notes) {
-      if (!loggedNotes.contains(note.body()) && log.info(note)) {
-        loggedNotes.add(note.body());
-      }
+      logOnce(note);
+    }
+  }
+
+  private void logOnce(LogText note) {
+    if (!loggedNotes.contains(note.body()) && log.info(note)) {
+      loggedNotes.add(note.body());
     }
   }
 
@@ -316,6 +321,7 @@ public final class TelemetryLoop implements Runnable {
     isMessageDelayed = false;
     while (sender.awaitsConfiguration()) {
       isMessageDelayed = true;
+      logOnce(LogLine.AWAITING_CONFIGURATION.with());
       if (!waitUntil(ticker.nanos() + Duration.ofSeconds(1).toNanos(), now)) {
         return false;
       }

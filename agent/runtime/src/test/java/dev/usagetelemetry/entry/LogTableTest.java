@@ -196,6 +196,10 @@ class LogTableTest {
           inLog("An opt-out or a restriction came between two attempts to send a message.");
       case VERSION_OF_PLATFORM, NO_VERSION ->
           inLog("It appears once, if you have set `product` and a `first-report` under a minute.");
+      case AWAITING_CONFIGURATION ->
+          inLog(
+              "It appears once, if `first-report` is under a minute, only a port shows the start, "
+                  + "and Spring Boot, Quarkus or Micronaut may be on the class path.");
       case FIRST_ATTEMPT_FAILED -> inLog("It appears once, if `first-report` is under a minute.");
       case UNUSED_VERSION -> inLog("Only the command `status` shows this line.");
       case SENDING_FAILED ->

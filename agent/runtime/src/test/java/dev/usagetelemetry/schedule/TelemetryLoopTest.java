@@ -230,6 +230,15 @@ class TelemetryLoopTest {
   }
 
   @Test
+  void says_once_that_a_message_waits_for_a_configuration() {
+    configuredAt = HOUR.plusSeconds(30);
+    run(HOUR.plusSeconds(20));
+
+    assertThat(reported).isEmpty();
+    assertThat(log).filteredOn(line -> line.contains("waits up to a minute")).hasSize(1);
+  }
+
+  @Test
   void names_a_deprecated_feature_within_an_hour_and_sends_nothing_for_that() {
     hasMarks = true;
     ticker.at(
