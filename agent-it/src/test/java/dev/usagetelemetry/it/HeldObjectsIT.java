@@ -68,9 +68,16 @@ class HeldObjectsIT {
 
   @Test
   void the_garbage_collection_of_a_preview_takes_no_held_object_with_shenandoah() throws Exception {
-    var values = after("transform", command("-XX:+UseShenandoahGC"));
+    var preview =
+        command("-XX:+UseShenandoahGC")
+            .underAgentTool("preview", "--profile=indexer.json")
+            .succeed();
 
-    assertThat(values.path("workers").asInt()).isEqualTo(8);
+    assertThat(Receiver.parse(preview.out()).at("/configuration/workers").asInt()).isEqualTo(8);
+    assertThat(preview.err())
+        .as("what the second message lacks")
+        .contains("configuration.pages")
+        .doesNotContain("configuration.workers");
   }
 
   @Test

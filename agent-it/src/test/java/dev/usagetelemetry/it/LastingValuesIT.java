@@ -90,7 +90,8 @@ class LastingValuesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-XX:-DisableExplicitGC", "-XX:+DisableExplicitGC"})
+  @ValueSource(
+      strings = {"-XX:-DisableExplicitGC", "-XX:+DisableExplicitGC", "-XX:+UseShenandoahGC"})
   void preview_names_a_value_that_the_first_collection_takes(String option) throws Exception {
     var source = Files.writeString(directory.resolve("Dropping.java"), DROPPING);
     var profile = Files.writeString(directory.resolve("dropping.json"), KEEPING_ALL);

@@ -70,7 +70,10 @@ class NoWithoutRestartIT {
       Wait.until(
           "the end of the agent's thread",
           () -> !broker.tool("jstack", broker.pidOfJvm()).contains("\"usage-telemetry\""));
-      assertThat(status(broker)).contains("forbidden by the policy", "Next       none");
+      policy(ALLOW);
+      assertThat(status(broker))
+          .contains("forbidden by the policy", "Next       none")
+          .contains("only a restart brings the messages back");
       assertThat(contacts(receiver)).isEqualTo(before);
       assertThat(OurLines.in(kafka.serverLog())).last().asString().contains(off);
     }

@@ -57,7 +57,7 @@ class PolicyIT {
           .contains("uptime")
           .doesNotContain(LABEL, "s3cret");
       assertThat(process.console() + new EventStore(directory).log())
-          .contains("It is labeled with the service name \"" + LABEL + "\".")
+          .contains("The data is labeled with the service name \"" + LABEL + "\".")
           .contains(
               "as the service \""
                   + LABEL
@@ -134,6 +134,8 @@ class PolicyIT {
       assertThat(process.console()).doesNotContain("Telemetry\n").doesNotContain("sage telemetry");
       assertThat(AgentTool.in(directory).run("preview", Long.toString(process.pid())).exit())
           .isEqualTo(1);
+      assertThat(AgentTool.in(directory).run("status", process.pidOfJvm()).out())
+          .contains("only a restart brings the messages back");
     }
   }
 

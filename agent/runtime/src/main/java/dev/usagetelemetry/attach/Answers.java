@@ -2,6 +2,7 @@ package dev.usagetelemetry.attach;
 
 import dev.usagetelemetry.capture.Retention;
 import dev.usagetelemetry.model.LogText;
+import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.HookStates;
 import dev.usagetelemetry.recognize.Server;
@@ -48,6 +49,12 @@ public final class Answers {
   /** The JSON key of the captures that may give a wrong value, each with what to do about it. */
   public static final String WARNINGS = "warnings";
 
+  /**
+   * The request to collect garbage, which has no answer. Only {@code preview -- COMMAND} sends it,
+   * to the JVMs that it has started.
+   */
+  public static final String COLLECT_GARBAGE = "collect-garbage";
+
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
   private final @Nullable Retention retention;
@@ -67,12 +74,16 @@ public final class Answers {
   /**
    * Writes the answer to a question of the command line into a file.
    *
-   * @param question {@code COMMAND:FILE}, where the command is status, optout, preview or explain
+   * @param question {@code COMMAND:FILE}, where the command is status, optout, preview, explain or
+   *     {@link #COLLECT_GARBAGE}
    */
   public void writeAnswerTo(String question) {
     try {
       var colon = question.indexOf(':');
       var command = question.substring(0, colon);
+      if (command.equals(COLLECT_GARBAGE)) {
+        collectGarbage();
+      }
       var answer = answerTo(command.equals("optout") ? "status" : command);
       if (answer != null) {
         AnswerFile.write(question.substring(colon + 1), answer);
@@ -179,7 +190,6 @@ public final class Answers {
 
   private void preview(ServerMessageSender sender, JsonGenerator answer) throws IOException {
     var assembler = sender.assembler();
-    collectGarbage();
     var begin = System.nanoTime();
     var whole = assembler.report(Occasion.PREVIEW);
     var consent = sender.consent();
@@ -200,8 +210,8 @@ public final class Answers {
   }
 
   /**
-   * Forces a garbage collection, so that a preview lacks the objects that the server has released,
-   * as a later report would. This pauses the server, but only when a person runs a command.
+   * Forces a garbage collection, so that the next preview lacks the objects that the server has
+   * released, as a later report would. This stops a server with a large heap for seconds.
    */
   private void collectGarbage() {
     if (retention == null) {
@@ -258,9 +268,11 @@ public final class Answers {
 
   private void consent(TelemetryStatus status, JsonGenerator answer) {
     var consent = status.currentConsent();
-    var nextReport = status.sender().isSwitchedOff() ? "" : status.getNextReport();
+    var isOff = status.sender().isSwitchedOff();
+    var nextReport = isOff ? "" : status.getNextReport();
     answer
-        .writeStringProperty("consent", status.getConsent())
+        .writeStringProperty(
+            "consent", status.getConsent() + (isOff ? Policy.OFF_NEEDS_RESTART : ""))
         .writeBooleanProperty(OPTED_OUT, status.hasOptedOut() || context.isOptedOutByCommand())
         .writeStringProperty("optOutVariable", status.optOutVariable())
         .writeStringProperty("fields", status.getFields())

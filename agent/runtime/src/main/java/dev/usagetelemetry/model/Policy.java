@@ -31,6 +31,10 @@ public record Policy(
     List<HeaderField> headers,
     String serviceFrom) {
 
+  /** What the command {@code status} adds for {@link Mode#OFF}, which outlasts the policy file. */
+  public static final String OFF_NEEDS_RESTART =
+      "; after mode=off, only a restart brings the messages back";
+
   /** What an organization's policy lets the agent do. */
   public enum Mode {
     /** The agent does nothing at all, and says nothing. */

@@ -7,6 +7,7 @@ import dev.usagetelemetry.instrument.DisabledWatcher;
 import dev.usagetelemetry.instrument.Privileged;
 import dev.usagetelemetry.instrument.Watcher;
 import dev.usagetelemetry.model.LogLine;
+import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Profiles;
@@ -81,7 +82,7 @@ public final class Start
     try {
       var settings = Settings.read(arguments, process, Brand.read());
       if (settings.isOffByPolicy()) {
-        refusal = "the policy of your organization switches it off";
+        refusal = "the policy of your organization switches it off" + Policy.OFF_NEEDS_RESTART;
         return Optional.empty();
       }
       var context = context(settings, instrumentation, allArguments);

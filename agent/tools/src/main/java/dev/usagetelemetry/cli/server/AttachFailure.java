@@ -2,7 +2,6 @@ package dev.usagetelemetry.cli.server;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -26,19 +25,34 @@ final class AttachFailure {
    * thread dump.
    */
   static String reasonBeforeAttaching(String pid) {
-    var proc = Path.of("/proc", pid);
     if (!isThere(pid)) {
       return "no such process";
-    } else if (isOfAnotherUser(proc)) {
+    }
+    var files = new ProcessFiles(Long.parseLong(pid));
+    if (files.isThread()) {
+      return "it is a thread; \"jcmd -l\" lists the JVMs";
+    } else if (isOfAnotherUser(files)) {
       return "it runs as another user; run this command as that user or as root";
-    } else if (holds(proc.resolve("cmdline"), SWITCH) || holds(proc.resolve("environ"), SWITCH)) {
+    } else if (files.program().contains(SWITCH)) {
       return "attaching is disabled by " + SWITCH;
     }
-    var maps = proc.resolve("maps");
-    if (holds(maps, "/")) {
-      return reasonInLibraries(textOf(maps), System.getProperty("java.vm.name", ""));
-    }
-    return isKnownAsJvm(pid) ? "" : "it is not known to be a JVM that allows attaching";
+    var ownVm = System.getProperty("java.vm.name", "");
+    var reason =
+        files
+            .text("maps")
+            .filter(maps -> maps.contains("/"))
+            .map(maps -> reasonInLibraries(maps, ownVm))
+            .orElseGet(
+                () -> isKnownAsJvm(pid) ? "" : "it is not known to be a JVM that allows attaching");
+    return reason.isEmpty() && !isOpenJ9(ownVm) && files.wouldEndIfAttachedTo()
+        ? "attaching would kill it, since it does not handle SIGQUIT and no attach socket is found."
+            + " It is still starting, or it runs with -Xrs and its /tmp is read-only, private or"
+            + " was cleaned"
+        : reason;
+  }
+
+  private static boolean isOpenJ9(String vmName) {
+    return vmName.contains("J9");
   }
 
   /**
@@ -54,7 +68,7 @@ final class AttachFailure {
       return "it is not a JVM";
     }
     var kind = isOpenJ9 ? "OpenJ9" : "HotSpot";
-    return isOpenJ9 == ownVm.contains("J9")
+    return isOpenJ9 == isOpenJ9(ownVm)
         ? ""
         : "it runs on " + kind + "; run this command with a JDK that has " + kind + " too";
   }
@@ -72,9 +86,12 @@ final class AttachFailure {
 
   static String reasonAfterAttaching(String pid, Path jar) {
     var root = Path.of("/proc", pid, "root");
-    return Files.isDirectory(root) && !Files.exists(Path.of(root.toString(), jar.toString()))
-        ? "it cannot see " + jar + "; run this command inside its container. " + WITH_ONLY_A_JRE
-        : "it must be a JVM that allows attaching, and its user must be able to read " + jar;
+    var reason =
+        Files.isDirectory(root) && !Files.exists(Path.of(root.toString(), jar.toString()))
+            ? "it cannot see " + jar + "; run this command inside its container. " + WITH_ONLY_A_JRE
+            : "it must be a JVM that allows attaching, and its user must be able to read " + jar;
+    return reason
+        + ". Other possible causes are a read-only /tmp and -XX:-EnableDynamicAgentLoading";
   }
 
   private static boolean isThere(String pid) {
@@ -85,24 +102,12 @@ final class AttachFailure {
     }
   }
 
-  private static boolean isOfAnotherUser(Path proc) {
+  private static boolean isOfAnotherUser(ProcessFiles files) {
     try {
       var ours = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
-      return !ours.equals(0) && !ours.equals(Files.getAttribute(proc, "unix:uid"));
+      return !ours.equals(0) && !ours.equals(Files.getAttribute(files.path(""), "unix:uid"));
     } catch (IOException | UnsupportedOperationException notLinux) {
       return false;
-    }
-  }
-
-  private static boolean holds(Path file, String text) {
-    return textOf(file).contains(text);
-  }
-
-  private static String textOf(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException notReadable) {
-      return "";
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.server;
 
 import dev.usagetelemetry.attach.AgentState;
+import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.MissingModule;
 import dev.usagetelemetry.cli.OwnJar;
@@ -41,9 +42,6 @@ final class Attachment {
     }
     try (var place = AnswerInbox.of(pid)) {
       Progress.show("Asking process " + pid);
-      if (question.equals("preview") || question.equals("explain")) {
-        RemoteJvm.collectGarbageIfTheAgentCannot(pid);
-      }
       load("?" + question + ":" + place.remotePath());
       Progress.done();
       var text = place.answer();
@@ -55,6 +53,16 @@ final class Attachment {
     }
   }
 
+  /**
+   * Forces a full garbage collection, which stops the JVM. Call it only for a JVM that this command
+   * has started. An agent up to 1.5.0 ignores the request, and collects at each preview instead.
+   */
+  void collectGarbage() throws IOException {
+    // Ask first, since that fails for a process that must not be attached to.
+    ask(Answers.COLLECT_GARBAGE);
+    RemoteJvm.collectGarbageIfTheAgentCannot(pid);
+  }
+
   /** Loads the agent into the JVM, as {@code -javaagent} with this argument would. */
   void attach(String argument) throws IOException {
     throwIfUnreachable(sandbox().orElse(""));
@@ -64,8 +72,8 @@ final class Attachment {
   /**
    * Returns why the JVM forbids agents, as newer Elasticsearch does; empty if it allows them.
    *
-   * @throws Command.Failed if the process cannot be reached, or is no JVM and so must not get the
-   *     signal that attaching sends
+   * @throws Command.Failed if the process cannot be reached, or must not get the signal that
+   *     attaching sends
    */
   private Optional<String> sandbox() throws IOException {
     if (MissingModule.isMissing(ATTACHING)) {

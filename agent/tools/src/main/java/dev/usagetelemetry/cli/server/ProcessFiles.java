@@ -25,6 +25,9 @@ record ProcessFiles(long pid) {
   private static final String ROOT = "0";
   private static final int SIGQUIT = 3;
 
+  /** From this release on, the JDK sends SIGQUIT only to a process that handles it. */
+  private static final int FIRST_JDK_THAT_CHECKS_THE_HANDLER = 25;
+
   static ProcessFiles of(ProcessHandle process) {
     return new ProcessFiles(process.pid());
   }
@@ -110,14 +113,40 @@ record ProcessFiles(long pid) {
     return status("State").orElse("").startsWith("Z") && status("Threads").orElse("1").equals("1");
   }
 
+  /** Returns whether this id is that of a thread, as {@code top -H} and {@code htop} show them. */
+  boolean isThread() {
+    return status("Tgid").filter(process -> Long.parseLong(process) != pid).isPresent();
+  }
+
   /**
-   * Returns whether the process is known to have no handler for SIGQUIT. Attaching sends that
-   * signal, so it would kill a JVM that is still starting.
+   * Returns whether attaching to this HotSpot JVM would kill it. Unless the JDK finds an attach
+   * socket, it sends SIGQUIT, which a JVM does not handle early in its start or with {@code -Xrs}.
    */
   boolean wouldEndIfAttachedTo() {
     return status("SigCgt")
-        .map(caught -> (Long.parseUnsignedLong(caught, 16) & (1L << (SIGQUIT - 1))) == 0)
-        .orElse(false);
+            .map(caught -> (Long.parseUnsignedLong(caught, 16) & (1L << (SIGQUIT - 1))) == 0)
+            .orElse(false)
+        && !hasAttachSocket();
+  }
+
+  /**
+   * Returns whether the socket is where this JDK's {@code sun.tools.attach.VirtualMachineImpl}
+   * looks for it: in the process's own {@code /tmp}, named after its id in the innermost PID
+   * namespace.
+   */
+  private boolean hasAttachSocket() {
+    var ids = status("NSpid").orElse(Long.toString(pid));
+    var innermost = Long.parseLong(ids.substring(ids.lastIndexOf('\t') + 1));
+    var inItsTmp = path("root/tmp/.java_pid" + innermost);
+    var inOurTmp = Path.of("/tmp").resolve(inItsTmp.getFileName());
+    if (Runtime.version().feature() >= FIRST_JDK_THAT_CHECKS_THE_HANDLER) {
+      return Files.exists(inItsTmp) || Files.exists(inOurTmp);
+    }
+    // Within one PID namespace, some JDKs look in our /tmp instead, even if the process has a
+    // private one. The socket must then be in both, as far as this user can see.
+    return innermost != pid
+        ? Files.exists(inItsTmp)
+        : Files.exists(inOurTmp) && !Files.notExists(inItsTmp);
   }
 
   private Optional<String> status(String name) {

@@ -25,8 +25,8 @@ final class RemoteJvm {
 
   /**
    * Forces a garbage collection if the JVM runs with {@code -XX:+DisableExplicitGC}, which disables
-   * the agent's own {@code System.gc()} before a preview. A heap histogram from {@code jcmd}
-   * collects garbage on every version of Java.
+   * the agent's own {@code System.gc()}. A heap histogram from {@code jcmd} collects garbage on
+   * every version of Java.
    */
   static void collectGarbageIfTheAgentCannot(String pid) {
     try {

@@ -163,6 +163,10 @@ final class ServerSearch {
     return running().stream().flatMap(jvm -> jvm.ask(question).stream()).toList();
   }
 
+  List<JsonNode> previewsAfterGarbageCollection() {
+    return running().stream().flatMap(jvm -> jvm.previewAfterGarbageCollection().stream()).toList();
+  }
+
   /**
    * Returns why no telemetry message has come; empty if the started JVMs show no reason. It
    * attaches to the JVMs, so call it only after the run has failed.

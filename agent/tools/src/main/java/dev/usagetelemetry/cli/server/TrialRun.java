@@ -153,7 +153,7 @@ final class TrialRun {
     }
     var cause = search.cause();
     if (search.startedServers().stream().anyMatch(goal::accepts)) {
-      for (var answer : search.answers("preview")) {
+      for (var answer : search.previewsAfterGarbageCollection()) {
         if (AskingCommand.isIn(AgentState.STARTED, answer) && goal.accepts(answer)) {
           return awaitLedger(process, search) ? answer(search) : answer;
         }
@@ -219,7 +219,7 @@ final class TrialRun {
     answer.set("message", entry.at("/message"));
     answer.set("leftOut", entry.has("leftOut") ? entry.get("leftOut") : none);
     var later =
-        search.answers("preview").stream()
+        search.previewsAfterGarbageCollection().stream()
             .filter(each -> each.has("absent") && goal.accepts(each))
             .findFirst();
     answer.set("absent", later.map(each -> AbsentFields.of(entry, each)).orElse(none));

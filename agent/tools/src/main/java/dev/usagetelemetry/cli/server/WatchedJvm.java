@@ -73,14 +73,28 @@ final class WatchedJvm {
    * reached.
    */
   Optional<JsonNode> ask(String question) {
+    return send(jvm -> jvm.ask(question));
+  }
+
+  /** Returns the answer to {@code preview}, without the objects that the server has released. */
+  Optional<JsonNode> previewAfterGarbageCollection() {
+    return send(
+        jvm -> {
+          jvm.collectGarbage();
+          return jvm.ask("preview");
+        });
+  }
+
+  private interface Request {
+    JsonNode to(Attachment jvm) throws IOException;
+  }
+
+  private Optional<JsonNode> send(Request request) {
     if (!seen.mayHaveAgent() || unreachable != null || !process.isAlive()) {
-      return Optional.empty();
-    } else if (ProcessFiles.of(process).wouldEndIfAttachedTo()) {
-      noteFailure("it does not handle SIGQUIT, as with -Xrs");
       return Optional.empty();
     }
     try {
-      return Optional.of(new Attachment(Long.toString(process.pid())).ask(question));
+      return Optional.of(request.to(new Attachment(Long.toString(process.pid()))));
     } catch (IOException | Command.Failed refused) {
       noteFailure(String.valueOf(refused.getMessage()));
       return Optional.empty();
