@@ -35,6 +35,9 @@ class OptOutCommandIT {
       "Usage telemetry: you have opted out with the command optout: nothing is sent until the restart";
   private static final String NOT_SENT =
       "Usage telemetry, not sent, since you have opted out with the command optout:";
+  private static final String NO_SERVER = "No server has started in this process";
+  private static final String OTHER_WAY =
+      "set DO_NOT_TRACK=true in the server's environment, and restart it.\n";
   private static final String PROFILE =
       """
       { "id": "depot", "product": "Depot",
@@ -70,7 +73,10 @@ class OptOutCommandIT {
     try (var depot = withAgents(jars).start()) {
       advance(depot, "launched", step);
 
-      assertThat(optOut(depot)).contains("until it is restarted", "USAGE_TELEMETRY_OPTOUT=true");
+      assertThat(optOut(depot))
+          .contains("until it is restarted", "USAGE_TELEMETRY_OPTOUT=true")
+          .contains(NO_SERVER, "the id of the server's own process")
+          .doesNotContain("the server sends nothing");
       assertThat(status(depot)).contains("opted out by the command optout");
       assertThat(depot.console()).doesNotContain("opted out");
 
@@ -129,6 +135,7 @@ class OptOutCommandIT {
 
       optOut(depot);
 
+      assertThat(status(depot)).doesNotContain("tries again");
       depot.awaitOnConsole("no further attempt is made, since you have opted out with the command");
       Wait.until("the outcome", () -> status(depot).contains("not sent: opted out"));
     }
@@ -140,8 +147,25 @@ class OptOutCommandIT {
       var result = AgentTool.in(directory).run("optout", tomcat.pidOfJvm());
 
       assertThat(result.exit()).isEqualTo(1);
-      assertThat(result.err()).contains("does not have the agent");
+      assertThat(result.err()).contains("does not have the agent").endsWith(OTHER_WAY);
       assertThat(status(tomcat)).contains("does not have the agent").doesNotContain("opted out");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-XX:-EnableDynamicAgentLoading, a read-only /tmp and -XX:-EnableDynamicAgentLoading",
+    "-XX:+DisableAttachMechanism, attaching is disabled"
+  })
+  void a_failed_attach_names_its_possible_causes_and_the_other_way(String option, String causes)
+      throws Exception {
+    try (var depot = withAgents("plain").option(option).start()) {
+      depot.awaitOnConsole("launched");
+
+      var result = AgentTool.in(directory).run("optout", depot.pidOfJvm());
+
+      assertThat(result.exit()).isEqualTo(1);
+      assertThat(result.err()).contains(causes).endsWith(OTHER_WAY);
     }
   }
 
@@ -163,6 +187,7 @@ class OptOutCommandIT {
 
       assertThat(result.exit()).isEqualTo(exit);
       assertThat(result.err().contains("has not confirmed the opt-out")).isEqualTo(exit == 1);
+      assertThat(result.err().endsWith(OTHER_WAY)).isEqualTo(exit == 1);
       assertThat(depot.out().contains("attached with optout=true")).isEqualTo(isAttached);
     }
   }
@@ -172,7 +197,9 @@ class OptOutCommandIT {
     receiver.awaitAny();
     assertThat(status(depot)).contains("optout PID");
 
-    assertThat(optOut(depot)).contains("until it is restarted", "DEPOT_TELEMETRY_OPTOUT=true");
+    assertThat(optOut(depot))
+        .contains("the server sends nothing until it is restarted", "DEPOT_TELEMETRY_OPTOUT=true")
+        .doesNotContain(NO_SERVER);
     var sent = receiver.bodies().size();
 
     awaitTwoUnsentMessages(depot);

@@ -36,7 +36,9 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private volatile @Nullable LastMessage last;
   private @Nullable MBeanRegistration management;
 
-  private record LastMessage(Report report, String outcome, Instant at) {}
+  /** The last message. {@code retry} is the time of a planned attempt, or null if it has none. */
+  private record LastMessage(
+      Report report, CycleOutcome outcome, Instant at, @Nullable Instant retry) {}
 
   TelemetryStatus(Server server, Identity identity, ServerMessageSender sender, Clock clock) {
 
@@ -86,7 +88,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     if (ending.kind() == CycleOutcome.Kind.SENT) {
       sentBytes.addAndGet(MessageJson.compact(report.message()).length());
     }
-    last = new LastMessage(report, ending.toString(), now());
+    last = new LastMessage(report, ending, now(), null);
     if (management != null) {
       management.tryRegister(this, server.profile());
     }
@@ -94,9 +96,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public void retrying(Report report, String reason, Duration delay) {
-    last =
-        new LastMessage(
-            report, reason + ", tries again at " + now().plusSeconds(delay.toSeconds()), now());
+    var failed = new CycleOutcome(CycleOutcome.Kind.FAILED, reason);
+    last = new LastMessage(report, failed, now(), now().plusSeconds(delay.toSeconds()));
   }
 
   private Instant now() {
@@ -164,7 +165,13 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   @Override
   public String getLastOutcome() {
     var past = last;
-    return past == null ? "" : past.outcome();
+    if (past == null) {
+      return "";
+    }
+    // A planned retry is dropped only when it is due, but it needs consent.
+    return past.retry() != null && sender.lastDecision() instanceof Consent.Granted
+        ? past.outcome().reason() + ", tries again at " + past.retry()
+        : past.outcome().toString();
   }
 
   @Override

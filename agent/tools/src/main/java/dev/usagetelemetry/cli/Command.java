@@ -63,5 +63,11 @@ public abstract class Command implements Callable<Integer> {
     public Failed(String message, Throwable cause) {
       super(message, cause);
     }
+
+    /** Returns a failure that prints the reason of {@code cause}, and then a line of advice. */
+    public static Failed withAdvice(Exception cause, String advice) {
+      var reason = Problem.reason(cause);
+      return new Failed((reason == null ? cause.toString() : reason) + "\n" + advice, cause);
+    }
   }
 }

@@ -42,7 +42,8 @@ final class Problem {
     return Command.FAILURE;
   }
 
-  private static @Nullable String reason(@Nullable Throwable failure) {
+  /** Returns the words for an expected failure, or null for any other. */
+  static @Nullable String reason(@Nullable Throwable failure) {
     if (failure instanceof Command.Failed || failure instanceof BadSetting) {
       return String.valueOf(failure.getMessage());
     } else if (failure instanceof UncheckedIOException unchecked) {

@@ -113,6 +113,17 @@ class CommandLineTest {
   }
 
   @Test
+  void a_failed_optout_ends_with_the_way_that_always_works() {
+    var result = run("optout 999999999");
+
+    assertThat(result.err().lines())
+        .containsExactly(
+            "optout: process 999999999 cannot be reached: no such process",
+            "To be sure that nothing is sent, set DO_NOT_TRACK=true in the server's environment,"
+                + " and restart it.");
+  }
+
+  @Test
   void a_mistake_in_a_profile_is_named_with_its_line(@TempDir Path folder) throws Exception {
     var wrong = Files.writeString(folder.resolve("wrong.json"), "{\n  \"idd\": 1\n}");
     assertThat(run("dictionary " + wrong).err())

@@ -16,40 +16,63 @@ import tools.jackson.databind.JsonNode;
     description = "Stops the messages of a running server at once, until it is restarted.")
 public final class OptOutCommand extends Command {
 
+  private static final String WAY_THAT_ALWAYS_WORKS =
+      "To be sure that nothing is sent, set DO_NOT_TRACK=true in the server's environment, and"
+          + " restart it.";
+
+  private static final String NO_SERVER =
+      "No server has started in this process, as far as the agent can see. If this process is only"
+          + " a launcher, run optout again with the id of the server's own process.";
+
   @Parameters(paramLabel = "PID", description = AskingCommand.PID_DESCRIPTION)
   private String pid;
 
   OptOutCommand() {}
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
     if (!pid.matches("[0-9]+")) {
       throw usageError(AskingCommand.NOT_A_PID);
     }
+    try {
+      printResult(optOut());
+      return SUCCESS;
+    } catch (IOException | RuntimeException failure) {
+      throw Failed.withAdvice(failure, WAY_THAT_ALWAYS_WORKS);
+    }
+  }
+
+  /** Opts the process out, and returns the answer in which its agent confirms that. */
+  private JsonNode optOut() throws IOException {
     var jvm = new Attachment(pid);
     var answer = jvm.ask("optout");
     if (!isConfirmed(answer)) {
       // An agent before 1.5.0 does not know that question, but obeys the arguments of a second
-      // copy.
-      // Attach that copy only if an agent answers, since it would otherwise start one.
+      // copy. Attach that copy only if an agent answers, since it would otherwise start one.
       answer = jvm.ask("status");
       if (!isConfirmed(answer) && isOn(answer)) {
         jvm.attach("optout=true");
         answer = jvm.ask("status");
       }
     }
-    var advice =
-        "set " + StatusCommand.optOutVariable(answer) + "=true in the server's environment";
     if (AskingCommand.isIn(AgentState.NO_AGENT, answer)) {
       throw new Failed("process " + pid + " does not have the agent, so there is nothing to stop");
     } else if (!isConfirmed(answer)) {
-      throw new Failed(
-          "the agent has not confirmed the opt-out. %s To be sure, %s, and restart it."
-              .formatted(whyNot(answer), advice));
+      throw new Failed("the agent has not confirmed the opt-out. " + whyNot(answer));
     }
-    out().println("You have opted out: the server sends nothing until it is restarted.");
-    out().println("To make this permanent, " + advice + ".");
-    return SUCCESS;
+    return answer;
+  }
+
+  private void printResult(JsonNode answer) {
+    if (AskingCommand.isIn(AgentState.STARTED, answer)
+        || AskingCommand.isIn(AgentState.WAITING, answer)) {
+      out().println("You have opted out: the server sends nothing until it is restarted.");
+    } else {
+      out().println("You have opted out: this process sends nothing until it is restarted.");
+      out().println(NO_SERVER);
+    }
+    var variable = StatusCommand.optOutVariable(answer);
+    out().println("To make this permanent, set " + variable + "=true in the server's environment.");
   }
 
   private static boolean isConfirmed(JsonNode answer) {
@@ -63,10 +86,8 @@ public final class OptOutCommand extends Command {
   }
 
   private static String whyNot(JsonNode answer) {
-    if (isOn(answer)) {
-      return "It is of an older release, which can confirm only once its server has started.";
-    }
-    var state = AskingCommand.describe(answer);
-    return state.endsWith(".") ? state : state + ".";
+    return isOn(answer)
+        ? "It is of an older release, which can confirm only once its server has started."
+        : AskingCommand.describe(answer);
   }
 }
