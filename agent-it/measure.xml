@@ -46,6 +46,10 @@
     <run main="cost.ServerTable"/>
   </target>
 
+  <target name="message">
+    <run main="benchmark.MessageCost"/>
+  </target>
+
   <!-- -Dbenchmark.minutes=45; -Dbenchmark.only=tomcat,ours,17 limits the comparison (Selection). -->
   <target name="benchmark">
     <run main="benchmark.Benchmark"/>

@@ -11,6 +11,7 @@ import dev.usagetelemetry.it.cost.Footprint;
 import dev.usagetelemetry.it.cost.KernelAccount;
 import dev.usagetelemetry.it.cost.Memory;
 import dev.usagetelemetry.it.cost.ShortRuns;
+import dev.usagetelemetry.it.cost.TomcatFootprints;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.host.EventStore;
@@ -152,6 +153,22 @@ class FootprintIT {
     assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1162 : 1115);
     assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 196 : 176);
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
+  }
+
+  /** Resident memory has no limit here, since it varies by more than a tenth between runs. */
+  @Test
+  void the_first_message_loads_no_more_than_the_published_classes_and_metaspace() throws Exception {
+    var tomcat = new TomcatFootprints(directory, () -> new JavaCommand(directory));
+    var empty = tomcat.withEmptyAgent();
+    var optedOut = tomcat.afterOptedOutMessage().minus(empty);
+    var sent = tomcat.afterMessageOverHttps().minus(empty);
+    System.out.printf("Tomcat after a message: %s opted out, %s over HTTPS%n", optedOut, sent);
+
+    // A tenth above what JDK 17 needs. JDK 21 and 25 differ from it by at most 6 %.
+    assertThat(optedOut.classes()).isLessThanOrEqualTo(1080);
+    assertThat(optedOut.metaspaceKb()).isLessThanOrEqualTo(4810);
+    assertThat(sent.classes()).isLessThanOrEqualTo(2120);
+    assertThat(sent.metaspaceKb()).isLessThanOrEqualTo(9970);
   }
 
   /** Before the disclosure, the agent searches the application's configuration for opt-outs. */

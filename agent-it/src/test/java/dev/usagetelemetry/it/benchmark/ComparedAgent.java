@@ -47,12 +47,17 @@ enum ComparedAgent {
             "-javaagent:" + AgentJar.fromJava8On("com.example.program.IdleTransformerAgent")
           };
       case OURS -> new String[] {"-javaagent:" + program.agent()};
-      case JMX_EXPORTER -> new String[] {"-javaagent:" + jar() + "=" + address() + ":" + rules()};
+      case JMX_EXPORTER -> new String[] {exporterAt(address())};
     };
   }
 
-  /** The exporter only listens: Prometheus connects to it. */
-  private static String address() {
+  /** The JVM option that attaches the exporter, which only listens: Prometheus connects to it. */
+  static String exporterAt(String address) throws IOException {
+    return "-javaagent:" + JMX_EXPORTER.jar() + "=" + address + ":" + rules();
+  }
+
+  /** A free port on loopback, with its host. */
+  static String address() {
     return "127.0.0.1:" + Ports.free(1).get(0);
   }
 

@@ -14,12 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /**
- * The classes and the metaspace of a JVM at a certain moment.
+ * The classes, the metaspace and the resident memory of a JVM at a certain moment.
  *
  * @param classes loaded so far
  * @param metaspaceKb in use
+ * @param residentKb as Linux counts it, with garbage that was not collected yet
  */
-public record Footprint(long classes, double metaspaceKb) {
+public record Footprint(long classes, double metaspaceKb, long residentKb) {
 
   private static final Pattern BOTH_USED = Pattern.compile("Both: +([0-9.]+) KB used");
 
@@ -43,7 +44,7 @@ public record Footprint(long classes, double metaspaceKb) {
             .until(
                 () -> process.tool("jcmd", process.pidOfJvm(), "VM.metaspace", "basic", "scale=KB"),
                 text -> BOTH_USED.matcher(text).find());
-    return new Footprint(classes(process), used(metaspace));
+    return new Footprint(classes(process), used(metaspace), KernelAccount.residentKb(process));
   }
 
   /** Only the classes, which a JDK 8 can tell too. */
@@ -72,11 +73,12 @@ public record Footprint(long classes, double metaspaceKb) {
 
   /** The difference between this JVM and another. */
   public Footprint minus(Footprint other) {
-    return new Footprint(classes - other.classes, metaspaceKb - other.metaspaceKb);
+    return new Footprint(
+        classes - other.classes, metaspaceKb - other.metaspaceKb, residentKb - other.residentKb);
   }
 
   /** Waits until the server stops loading classes, which can be after it says that it is up. */
-  private static Footprint whenIdle(JavaProcess process) throws IOException {
+  public static Footprint whenIdle(JavaProcess process) throws IOException {
     var last = new AtomicLong(-1);
     Wait.patiently("the server to stop loading classes")
         .pollDelay(SETTLED)

@@ -18,6 +18,12 @@ public record KernelAccount(double cpuMillis) {
     return new KernelAccount((Long.parseLong(times[13]) + Long.parseLong(times[14])) * 10.0);
   }
 
+  /** Reads the resident memory of a running JVM. */
+  static long residentKb(JavaProcess process) throws IOException {
+    var status = Files.readString(Path.of("/proc", process.pidOfJvm(), "status"));
+    return Long.parseLong(status.replaceFirst("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
+  }
+
   /** A file about a thread; empty if the thread has just ended. */
   public static String read(Path thread, String file) {
     try {

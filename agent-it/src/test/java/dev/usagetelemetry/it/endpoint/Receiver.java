@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.assertion.Messages;
@@ -18,11 +20,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.awaitility.core.ConditionTimeoutException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,11 +43,14 @@ public final class Receiver implements AutoCloseable {
 
   /** Starts an endpoint in this JVM. */
   public Receiver() throws IOException {
-    var http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    this("http", HttpServer.create(anyPort(), 0));
+  }
+
+  private Receiver(String scheme, HttpServer http) {
     var received = new CopyOnWriteArrayList<String>();
     http.createContext("/", exchange -> take(exchange, received));
     http.start();
-    url = "http://127.0.0.1:" + http.getAddress().getPort() + "/telemetry";
+    url = scheme + "://127.0.0.1:" + http.getAddress().getPort() + "/telemetry";
     bodies = () -> List.copyOf(received);
     server = () -> http.stop(0);
   }
@@ -50,6 +59,22 @@ public final class Receiver implements AutoCloseable {
     url = "http://127.0.0.1:" + port + "/telemetry";
     bodies = () -> lines(file);
     server = process;
+  }
+
+  /** Starts an HTTPS endpoint in this JVM, with a key store from {@link Certificate}. */
+  public static Receiver overTls(Path keyStore) throws IOException, GeneralSecurityException {
+    var password = Certificate.PASSWORD.toCharArray();
+    var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
+    var tls = SSLContext.getInstance("TLS");
+    tls.init(keys.getKeyManagers(), null, null);
+    var https = HttpsServer.create(anyPort(), 0);
+    https.setHttpsConfigurator(new HttpsConfigurator(tls));
+    return new Receiver("https", https);
+  }
+
+  private static InetSocketAddress anyPort() {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   }
 
   /** Starts the receiver that comes with the agent in a separate network. */
