@@ -21,11 +21,6 @@ public final class CapturedObject {
   private final long captured = System.currentTimeMillis();
   private volatile long seen;
   private volatile long foundGone;
-  private final long capturedNanos = System.nanoTime();
-  private volatile boolean isOutdated;
-
-  /** Whether the object is outdated only until the next start, since it came before the last. */
-  private volatile boolean cameBeforeStart;
 
   CapturedObject(Object object) {
     this.object = new WeakReference<>(object);
@@ -40,39 +35,6 @@ public final class CapturedObject {
   /** Returns whether this is the very same object, or an equal number or short string. */
   boolean isSameAs(Object other) {
     return value == null ? object.get() == other : value.equals(other);
-  }
-
-  /** Returns whether even a hook with {@code "keep": "first"} replaces the object. */
-  boolean isOutdated() {
-    return isOutdated;
-  }
-
-  void setOutdated() {
-    isOutdated = true;
-  }
-
-  /** Records the stop of a server that has started at this value of {@link System#nanoTime}. */
-  void recordStop(long startNanos) {
-    if (!isOutdated) {
-      cameBeforeStart = capturedNanos - startNanos <= 0;
-      isOutdated = true;
-    }
-  }
-
-  /**
-   * Records the next start. A server that built this object before its start has had its chance to
-   * replace it, so a later object is a scratch copy. Any other server may still build its new one.
-   */
-  void recordStart() {
-    if (cameBeforeStart) {
-      cameBeforeStart = false;
-      isOutdated = false;
-    }
-  }
-
-  /** Keeps an outdated object outdated at the next start, even if it came before the last one. */
-  void forgetOrder() {
-    cameBeforeStart = false;
   }
 
   @Nullable Object object() {

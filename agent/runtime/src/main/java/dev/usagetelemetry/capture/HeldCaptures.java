@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * before it runs out of memory.
  *
  * <p>A stop releases everything. The next start holds only what was captured since that stop,
- * unless the very same server starts again.
+ * unless the very same server starts again. The lock of the {@link ServerRun} guards all changes.
  */
 final class HeldCaptures {
 
@@ -26,7 +26,7 @@ final class HeldCaptures {
   private static final int MAX_HELD_FROM_SETS = 8;
 
   /** A capture whose hook has fired. */
-  private static final class Capture {
+  private static final class Entry {
     final Hook hook;
     final WeakReference<Class<?>> woven;
 
@@ -35,7 +35,7 @@ final class HeldCaptures {
 
     volatile @Nullable Hold hold;
 
-    Capture(Hook hook, Class<?> woven) {
+    Entry(Hook hook, Class<?> woven) {
       this.hook = hook;
       this.woven = new WeakReference<>(woven);
     }
@@ -59,19 +59,20 @@ final class HeldCaptures {
   }
 
   private final CapturedObjects objects;
+  private final ServerRun run;
   private final CustomLoaders loaders;
   private final JvmClasses jvm;
   private final ApplicationStarts applicationStarts;
 
   /** The captures since the last stop, by name. Hooks read this map without the lock. */
-  private final Map<String, Capture> current = new ConcurrentHashMap<>();
+  private final Map<String, Entry> current = new ConcurrentHashMap<>();
 
-  private final Map<String, Capture> beforeStop = new HashMap<>();
+  private final Map<String, Entry> beforeStop = new HashMap<>();
   private final List<Hold> heldFromSets = new ArrayList<>(0);
-  private volatile boolean isStopped;
 
   HeldCaptures(CapturedObjects objects, CustomLoaders loaders, JvmClasses jvm) {
     this.objects = objects;
+    this.run = objects.run();
     this.loaders = loaders;
     this.jvm = jvm;
     this.applicationStarts = new ApplicationStarts(loaders, jvm);
@@ -79,28 +80,28 @@ final class HeldCaptures {
 
   /**
    * Holds the object that a hook has captured. A hook may be on a hot method, so one that fires
-   * again usually allocates nothing and does not take this object's lock.
+   * again usually allocates nothing and does not take the run's lock.
    */
   void keep(Hook hook, Class<?> woven, Object taken) {
     var known = current.get(hook.slot());
     if (hook.meaning() == Meaning.STARTED) {
       if (known == null || !known.isOfServer(taken)) {
-        keepServer(hook, woven, taken);
+        synchronized (run) {
+          keepServer(hook, woven, taken);
+        }
       }
       return;
     }
     var hold = known == null ? null : known.hold;
     var isHeld = hold != null && hold.follow(objects, hook.slot());
     if (known == null || (!isHeld && ownerIfSafe(hook, woven, taken) != null)) {
-      keepOther(hook, woven);
+      synchronized (run) {
+        hold(replaceCapture(hook, woven));
+      }
     }
   }
 
-  private synchronized void keepOther(Hook hook, Class<?> woven) {
-    hold(replaceCapture(hook, woven));
-  }
-
-  private synchronized void keepServer(Hook hook, Class<?> woven, Object server) {
+  private void keepServer(Hook hook, Class<?> woven, Object server) {
     applicationStarts.note(server, CustomLoaders.ownerOf(server, woven));
     var earlier = beforeStop.get(hook.slot());
     // A program that only replaces its listener, and creates nothing else, is still the same
@@ -116,19 +117,14 @@ final class HeldCaptures {
     }
     var capture = replaceCapture(hook, woven);
     capture.server = new WeakReference<>(server);
-    if (isStopped) {
-      resume();
-    } else {
-      objects.recordStart(System.nanoTime());
-      hold(capture);
-    }
+    hold(capture);
     if (hook.effect() == Effect.KEEP_ALL) {
       holdFromSet(hook, woven, server);
     }
   }
 
-  private Capture replaceCapture(Hook hook, Class<?> woven) {
-    var capture = new Capture(hook, woven);
+  private Entry replaceCapture(Hook hook, Class<?> woven) {
+    var capture = new Entry(hook, woven);
     var replaced = current.put(hook.slot(), capture);
     // Take over the old hold, which may be all that keeps the object of a "first" capture alive.
     capture.hold = replaced == null ? null : replaced.hold;
@@ -161,39 +157,28 @@ final class HeldCaptures {
     }
   }
 
-  /** Releases a server that has left its set. If no server is left, that is a stop. */
-  void remove(String slot, Object server) {
+  boolean hasServersIn(String slot) {
     var capture = current.get(slot);
-    if (capture == null || !capture.meansStarted()) {
-      return;
-    }
-    synchronized (this) {
-      releaseFromSets(server);
-      if (isAnyServerLeft()) {
-        capture.server = null;
-      } else {
-        capture.server = new WeakReference<>(server);
-        stop();
-      }
-    }
+    return capture != null && capture.meansStarted();
   }
 
-  private boolean isAnyServerLeft() {
-    for (var capture : current.values()) {
-      if (capture.meansStarted()
-          && (capture.hook.effect() != Effect.KEEP_ALL || objects.hasAny(capture.hook.slot()))) {
-        return true;
-      }
+  /** Releases a server that has left its set, and returns whether no server is left. */
+  boolean removeWasLast(String slot, Object server) {
+    releaseFromSets(server);
+    var isLast = true;
+    for (var each : current.values()) {
+      isLast &=
+          !each.meansStarted()
+              || (each.hook.effect() == Effect.KEEP_ALL && !objects.hasAny(each.hook.slot()));
     }
-    return false;
+    var capture = current.get(slot);
+    if (capture != null) {
+      capture.server = isLast ? new WeakReference<>(server) : null;
+    }
+    return isLast;
   }
 
-  synchronized void stop() {
-    if (isStopped) {
-      return;
-    }
-    isStopped = true;
-    objects.recordStop();
+  void stopped() {
     beforeStop.putAll(current);
     for (var capture : beforeStop.values()) {
       forget(capture);
@@ -204,32 +189,21 @@ final class HeldCaptures {
     heldFromSets.clear();
   }
 
-  private void forget(Capture capture) {
+  private void forget(Entry capture) {
     current.remove(capture.hook.slot());
     capture.release();
   }
 
-  /**
-   * Holds the objects of a server that has started after a stop, or has taken over from another.
-   */
-  synchronized void resume() {
-    var wasStopped = isStopped;
-    isStopped = false;
-    objects.recordStart(System.nanoTime());
-    if (wasStopped && current.isEmpty()) {
+  void started(boolean isAfterStop) {
+    if (isAfterStop && current.isEmpty()) {
       // The product has no object that means "started", and has created nothing for this start.
       restoreCapturesBeforeStop();
     }
     beforeStop.clear();
     for (var capture : current.values()) {
-      var object = objects.peek(capture.hook.slot());
-      if (wasStopped) {
+      // A start that was noticed late can also make a settled capture give up its object.
+      if (isAfterStop || objects.isAmbiguous(capture.hook.slot())) {
         hold(capture);
-      } else if (capture.meansStarted()
-          && capture.hook.effect() == Effect.KEEP_FIRST
-          && object != null
-          && !capture.isOfServer(object)) {
-        takeOver(capture.hook, object);
       }
     }
   }
@@ -238,30 +212,22 @@ final class HeldCaptures {
    * Holds the queued server that is reported now. The objects of {@code "keep": "first"} belong to
    * the stopped server, which was the oldest, while the latest objects may be the successor's.
    */
-  private void takeOver(Hook hook, Object successor) {
+  void takenOver(Object successor) {
+    Hook start = null;
     for (var capture : current.values()) {
       if (capture.hook.effect() == Effect.KEEP_FIRST) {
         forget(capture);
-        objects.setOutdated(capture.hook.slot());
+        start =
+            objects.peek(capture.hook.slot()) == successor && capture.meansStarted()
+                ? capture.hook
+                : start;
       }
     }
     var woven = objects.hostClass();
-    if (woven != null) {
-      var capture = replaceCapture(hook, woven);
+    if (start != null && woven != null) {
+      var capture = replaceCapture(start, woven);
       capture.server = new WeakReference<>(successor);
       hold(capture);
-    }
-  }
-
-  /**
-   * Lets go of an object that is no longer captured. The caller has the lock of the captured
-   * objects, so taking this object's lock could deadlock.
-   */
-  void release(String slot) {
-    var capture = current.get(slot);
-    var hold = capture == null ? null : capture.hold;
-    if (hold != null) {
-      hold.follow(objects, slot);
     }
   }
 
@@ -274,16 +240,18 @@ final class HeldCaptures {
     }
   }
 
-  synchronized void releaseAllButServers() {
-    for (var capture : current.values()) {
-      if (!capture.meansStarted()) {
-        capture.release();
+  void releaseAllButServers() {
+    synchronized (run) {
+      for (var capture : current.values()) {
+        if (!capture.meansStarted()) {
+          capture.release();
+        }
       }
     }
   }
 
   /** Holds the single object of a capture in place of an earlier one, if that is safe. */
-  private void hold(Capture capture) {
+  private void hold(Entry capture) {
     // Fetch the object before the release, which may drop the only reference that is not weak.
     var object = objects.peek(capture.hook.slot());
     var woven = capture.woven.get();
@@ -299,12 +267,12 @@ final class HeldCaptures {
   }
 
   /**
-   * Returns the class whose loader limits how long an object may be held. Null while the server is
-   * stopped, or if the object could keep an undeployed application alive.
+   * Returns the class whose loader limits how long an object may be held. Null if the object could
+   * keep an undeployed application alive, and between a stop and a start, which a server brings.
    */
   private @Nullable Class<?> ownerIfSafe(Hook hook, Class<?> woven, Object object) {
     var isServer = hook.meaning() == Meaning.STARTED;
-    if (isStopped || (isServer ? applicationStarts.mayInclude(object) : loaders.areSeveral())) {
+    if (isServer ? applicationStarts.mayInclude(object) : run.isPaused() || loaders.areSeveral()) {
       return null;
     }
     var owner = CustomLoaders.ownerOf(object, woven);

@@ -28,7 +28,7 @@ public final class LoadersInUse {
   }
 
   /** Records the server's first start, by which it has unpacked any jars of its own. */
-  public void recordFirstStart() {
+  void recordFirstStart() {
     firstStartedAt = System.currentTimeMillis();
   }
 

@@ -35,27 +35,9 @@ public final class Retention {
       var fresh = new HeldCaptures(objects, loaders, jvm);
       var other = byProfile.putIfAbsent(hook.profile(), fresh);
       held = other == null ? fresh : other;
-      objects.setHolder(held);
+      objects.run().setHolder(held);
     }
     held.keep(hook, woven, taken);
-  }
-
-  /** Releases a server that an {@code until} hook has removed from its set. */
-  public void remove(Hook until, Object server) {
-    var held = byProfile.get(until.profile());
-    if (held != null) {
-      held.remove(until.slot(), server);
-    }
-  }
-
-  /** Records whether a profile's server runs, after one of its instances has started or stopped. */
-  public void setRunning(String profile, boolean isRunning) {
-    var held = byProfile.get(profile);
-    if (held != null && isRunning) {
-      held.resume();
-    } else if (held != null) {
-      held.stop();
-    }
   }
 
   /**

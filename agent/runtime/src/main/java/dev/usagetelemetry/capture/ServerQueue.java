@@ -6,37 +6,92 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers that started while another instance of their product ran, oldest first. When the
- * reported instance stops, the next in the queue is reported instead.
+ * Fills a capture that means {@code started} and keeps the first server. The oldest server that
+ * runs is reported, and the others wait in the order of their starts to take over.
  */
 final class ServerQueue {
 
-  /**
-   * A server that waits to become the reported instance.
-   *
-   * @param woven the instrumented class that signaled its start
-   */
-  record Waiting(CapturedObject server, WeakReference<Class<?>> woven) {}
+  private record Waiting(CapturedObject server, WeakReference<Class<?>> woven) {}
 
-  private final List<Waiting> queue = new ArrayList<>();
+  private final HostClass host;
+  private final List<Waiting> waiting = new ArrayList<>(0);
 
-  void add(Object server, WeakReference<Class<?>> woven) {
-    queue.removeIf(each -> each.server.object() == null);
-    if (!contains(server)) {
-      queue.add(new Waiting(new CapturedObject(server), woven));
+  /** The capture that has the reported server; null while no such server runs. */
+  private @Nullable Capture capture;
+
+  /** Lets a hook's condition skip the lock in a JVM that has only one server at a time. */
+  private volatile boolean hasQueued;
+
+  ServerQueue(HostClass host) {
+    this.host = host;
+  }
+
+  synchronized void add(Capture into, Class<?> woven, Object server) {
+    var running = into == capture ? reported() : null;
+    if (running == null) {
+      capture = into;
+      into.kept = new CapturedObject(server);
+      host.recordStart(new WeakReference<>(woven));
+    } else if (running != server && indexOf(server) < 0) {
+      waiting.add(new Waiting(new CapturedObject(server), new WeakReference<>(woven)));
+      hasQueued = true;
     }
   }
 
-  boolean contains(Object server) {
-    return queue.stream().anyMatch(each -> each.server.object() == server);
+  synchronized @Nullable Object reported() {
+    return capture == null ? null : capture.read();
   }
 
-  void remove(Object server) {
-    queue.removeIf(each -> each.server.object() == server);
+  /**
+   * Removes a server that stops, and returns the server to report now; null if all have stopped.
+   */
+  synchronized @Nullable Object successorAtStopOf(@Nullable Object stopping) {
+    var running = reported();
+    if (stopping != null && running != null && capture != null) {
+      var index = indexOf(stopping);
+      if (stopping != running && (index >= 0 || stopping.getClass() == running.getClass())) {
+        if (index >= 0) {
+          waiting.remove(index);
+        }
+        return running;
+      }
+      while (stopping == running && !waiting.isEmpty()) {
+        var next = waiting.remove(0);
+        var successor = next.server.object();
+        if (successor != null) {
+          capture.kept = next.server;
+          host.recordStart(next.woven);
+          return successor;
+        }
+      }
+    }
+    capture = null;
+    waiting.clear();
+    hasQueued = false;
+    return null;
   }
 
-  @Nullable Waiting next() {
-    queue.removeIf(each -> each.server.object() == null);
-    return queue.isEmpty() ? null : queue.remove(0);
+  boolean waitsFor(Capture of, Object server) {
+    if (!hasQueued) {
+      return false;
+    }
+    synchronized (this) {
+      return of == capture && indexOf(server) >= 0;
+    }
+  }
+
+  /** Returns a server's place in the queue, or -1. Also forgets the servers that are gone. */
+  private int indexOf(Object server) {
+    for (var i = 0; i < waiting.size(); ) {
+      var each = waiting.get(i).server.object();
+      if (each == server) {
+        return i;
+      } else if (each == null) {
+        waiting.remove(i);
+      } else {
+        i++;
+      }
+    }
+    return -1;
   }
 }

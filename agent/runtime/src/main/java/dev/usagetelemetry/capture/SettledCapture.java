@@ -1,14 +1,14 @@
 package dev.usagetelemetry.capture;
 
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.reflect.Proxies;
+
 /**
- * Checks that a capture with {@code "keep": "settled"} has one object. Frameworks build settings
- * twice, so an object may be replaced until the server has started. After that, nothing shows
- * whether a further object is a reload or a scratch copy, so the capture becomes unknown.
- *
- * <p>Times are values of {@link System#nanoTime}. The lock of {@link CapturedObjects} guards all
- * changes.
+ * {@code "keep": "settled"}: checks that a class has one object. Frameworks build settings twice,
+ * so an object may be replaced until the server has started. After that, nothing shows whether a
+ * further object is a reload or a scratch copy, so the capture becomes unknown and keeps neither.
  */
-public final class SettledCapture {
+public final class SettledCapture extends Capture {
 
   /** What the capture has seen for the server's latest start, apart from proxies. */
   public enum Seen {
@@ -19,6 +19,7 @@ public final class SettledCapture {
     FURTHER_AFTER_START
   }
 
+  private final ServerRun run;
   private boolean hasObjectSinceStop;
   private boolean cameBeforeLastStart;
   private long firstAt;
@@ -26,53 +27,68 @@ public final class SettledCapture {
   private volatile Seen seen = Seen.NOTHING;
   private volatile boolean hasSeenProxy;
 
-  /** Records the first object for a start, or one that differs from the object that is kept. */
-  void recordObject(long now, boolean hasStarted) {
-    if (hasObject(hasStarted)) {
-      seen = hasStarted ? Seen.FURTHER_AFTER_START : Seen.SEVERAL_BEFORE_START;
-    } else {
-      seen = hasStarted ? Seen.ONE_AFTER_START : Seen.ONE;
-      firstAt = now;
+  SettledCapture(ServerRun run) {
+    this.run = run;
+  }
+
+  @Override
+  boolean keep(Hook hook, Class<?> woven, Object object) {
+    // Looks for a proxy outside the lock, since that may ask the server's class loader.
+    if (Proxies.includes(object)) {
+      hasSeenProxy = true;
+      return false;
     }
-    latestAt = now;
-    hasObjectSinceStop = true;
+    synchronized (run) {
+      var isLate = run.isServing();
+      // A server that builds its object before its start, and has built no new one, uses the old.
+      var isFurther = hasObjectSinceStop || (isLate && cameBeforeLastStart);
+      var known = kept;
+      if (isFurther && known != null && known.isSameAs(object)) {
+        return false;
+      }
+      latestAt = System.nanoTime();
+      if (isFurther) {
+        seen = isLate ? Seen.FURTHER_AFTER_START : Seen.SEVERAL_BEFORE_START;
+      } else {
+        seen = isLate ? Seen.ONE_AFTER_START : Seen.ONE;
+        firstAt = latestAt;
+      }
+      hasObjectSinceStop = true;
+      kept = isUnknown() ? null : new CapturedObject(object);
+      return !isUnknown();
+    }
   }
 
-  void recordProxy() {
-    hasSeenProxy = true;
-  }
-
-  /** Records a start, which may lie in the past: an open port counts only after some seconds. */
-  void recordStart(long startedAt) {
-    if (seen == Seen.SEVERAL_BEFORE_START && latestAt - startedAt > 0) {
+  @Override
+  void started(long since) {
+    if (seen == Seen.SEVERAL_BEFORE_START && latestAt - since > 0) {
       seen = Seen.FURTHER_AFTER_START;
+      kept = null;
     }
   }
 
-  void recordStop(long startedAt) {
-    cameBeforeLastStart = hasObject(true) && firstAt - startedAt <= 0;
-    hasObjectSinceStop = false;
+  @Override
+  void stopped(long since) {
+    if (run.hasEverStarted()) {
+      cameBeforeLastStart = (hasObjectSinceStop || cameBeforeLastStart) && firstAt - since <= 0;
+      hasObjectSinceStop = false;
+    }
   }
 
-  /** Lets the next object replace the old one, even if that came before the last start. */
+  @Override
   void forgetOrder() {
     cameBeforeLastStart = false;
-  }
-
-  /** A server that builds its object before its start, and has built no new one, uses the old. */
-  boolean hasObject(boolean hasStarted) {
-    return hasObjectSinceStop || (hasStarted && cameBeforeLastStart);
   }
 
   public Seen seen() {
     return seen;
   }
 
-  public boolean hasSeenProxy() {
-    return hasSeenProxy;
+  boolean isInDoubt() {
+    return isUnknown() || hasSeenProxy;
   }
 
-  public boolean isUnknown() {
+  boolean isUnknown() {
     return seen == Seen.FURTHER_AFTER_START;
   }
 }

@@ -306,11 +306,12 @@ public final class Readings {
     return !captures.isEmpty();
   }
 
-  /** Returns whether the expressions use a settled capture that has not kept an object it saw. */
+  /**
+   * Returns whether the server may use an object that these expressions' captures have not kept.
+   */
   public boolean havePassedOverAnObject(List<Expr> expressions) {
     for (var capture : capturesIn(expressions)) {
-      var settled = captured.settled(capture);
-      if (settled != null && (settled.isUnknown() || settled.hasSeenProxy())) {
+      if (captured.isInDoubt(capture)) {
         return true;
       }
     }

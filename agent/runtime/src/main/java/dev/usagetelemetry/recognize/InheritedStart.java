@@ -24,9 +24,6 @@ public final class InheritedStart {
   private final ProcessValues process;
   private final ServingTime servingTime = new ServingTime();
 
-  /** The products that this object has started and not stopped. */
-  private final List<Server> running = new ArrayList<>(1);
-
   private volatile @Nullable Platforms platforms;
   private volatile boolean hasBegun;
 
@@ -80,12 +77,17 @@ public final class InheritedStart {
     if (!isDue(known, known.highest(), served)) {
       return true;
     }
-    hasBegun = true;
-    for (var product : follow()) {
-      // A restart has no such wait, so what came during the wait will then come after the start.
-      product.captured().recordStart(System.nanoTime() - serving.uptimeNanos());
-    }
+    begin(serving.captured().run().startedAt());
     return false;
+  }
+
+  /**
+   * Starts the products for the first time. Their objects count as late from when the platform or
+   * port began to serve, since a restart has no wait, and the same objects will then be late too.
+   */
+  private synchronized void begin(long servingSince) {
+    hasBegun = true;
+    follow(null, servingSince);
   }
 
   /**
@@ -105,31 +107,36 @@ public final class InheritedStart {
   }
 
   /**
-   * Starts or stops the products as their platform has. Does nothing before the first start.
+   * Starts or stops the products as their platform has, and returns whether any has changed. Does
+   * nothing before the first start.
    *
-   * @return the products that have started or stopped
+   * @param signaling the server whose hook has fired
    */
-  public synchronized List<Server> follow() {
+  public synchronized boolean follow(Server signaling) {
+    return follow(signaling, System.nanoTime());
+  }
+
+  private boolean follow(@Nullable Server signaling, long servingSince) {
     var known = platforms;
-    var changed = new ArrayList<Server>(0);
     if (!hasBegun || known == null) {
-      return changed;
+      return false;
     }
     var serving = serving(known);
+    var hasChanged = false;
     for (var product : products()) {
-      if (serving == null || !product.isPresent()) {
-        if (running.remove(product)) {
-          product.stopping();
-          changed.add(product);
+      var wasRunning = product.isRunning();
+      if (serving != null && product.isPresent() && !wasRunning) {
+        if (product == signaling) {
+          product.captured().run().expectObjectsAfterStart();
         }
-      } else if (!running.contains(product)) {
-        running.add(product);
         product.recordStartersOf(serving);
-        product.started();
-        changed.add(product);
+        product.started(System.nanoTime(), servingSince);
+      } else if (wasRunning && (serving == null || !product.isPresent())) {
+        product.stopping();
       }
+      hasChanged |= product.isRunning() != wasRunning;
     }
-    return changed;
+    return hasChanged;
   }
 
   /**
@@ -141,7 +148,7 @@ public final class InheritedStart {
     if (followed == null) {
       // A product that serves by itself does not stop with a container that it starts later.
       var listener = known.listener();
-      if (highest == null || (listener != null && !running.isEmpty())) {
+      if (highest == null || (listener != null && isAnyRunning())) {
         return listener;
       }
     } else if (highest == null || known.outranks(followed, highest)) {
@@ -153,7 +160,16 @@ public final class InheritedStart {
 
   /** Returns whether this product has started with a bare port, and not with a platform. */
   synchronized boolean followsPort(Server product) {
-    return followed == null && running.contains(product);
+    return followed == null && product.isRunning() && profiles.isShort(product.profile());
+  }
+
+  private boolean isAnyRunning() {
+    for (var product : products()) {
+      if (product.isRunning()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isAnyPresent() {

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.ServerRun;
 import dev.usagetelemetry.count.Counters;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.schedule.TelemetryLoop;
@@ -14,14 +15,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one server product in this JVM, as its hooks report it on the server's threads. A
- * start and a stop may race, so each briefly holds this object's lock, never waiting inside, and
- * the later one wins.
+ * One server product in this JVM: which of its hooks are in place and have fired, and who has
+ * started it. Its {@link ServerRun} knows whether it runs, and this class tells the reporting loop.
  */
 public final class Server {
 
   private final String profile;
   private final CapturedObjects captured = new CapturedObjects();
+  private final ServerRun run = captured.run();
 
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
 
@@ -47,12 +48,8 @@ public final class Server {
   private volatile @Nullable DeclinedStart declined;
   private volatile boolean isPresent;
   private volatile boolean isWorker;
-  private volatile boolean everStarted;
-  private volatile boolean stopped;
-  private volatile long startedAt;
-  private volatile long firstStartedAt;
   private @Nullable Counters counters;
-  private volatile @Nullable TelemetryLoop loop;
+  private @Nullable TelemetryLoop loop;
 
   public Server(String profile) {
     this.profile = profile;
@@ -234,7 +231,7 @@ public final class Server {
    * not fired yet.
    */
   public boolean acceptSignal(Hook hook) {
-    if (lacksOneBefore(hook)) {
+    if (!isDue(hook)) {
       return false;
     }
     add(hook, fired);
@@ -243,11 +240,7 @@ public final class Server {
 
   /** Returns whether the hook that must fire before this one, if any, has fired. */
   public boolean isDue(Hook hook) {
-    return !lacksOneBefore(hook);
-  }
-
-  private boolean lacksOneBefore(Hook hook) {
-    return !hook.requiredSlot().isEmpty() && !haveSlot(fired, hook.requiredSlot());
+    return hook.requiredSlot().isEmpty() || haveSlot(fired, hook.requiredSlot());
   }
 
   /**
@@ -351,51 +344,40 @@ public final class Server {
   }
 
   public boolean hasEverStarted() {
-    return everStarted;
+    return run.hasEverStarted();
   }
 
   public boolean isRunning() {
-    return everStarted && !stopped;
+    return run.isRunning();
   }
 
   boolean startedBefore(Server other) {
-    return everStarted && (!other.everStarted || startedAt - other.startedAt < 0);
+    return hasEverStarted()
+        && (!other.hasEverStarted() || run.startedAt() - other.run.startedAt() < 0);
   }
 
   /** Returns the nanoseconds since the server's latest start; -1 if it has never started. */
   public long uptimeNanos() {
-    return everStarted ? System.nanoTime() - startedAt : -1;
+    return hasEverStarted() ? System.nanoTime() - run.startedAt() : -1;
   }
 
   /** Returns nanoseconds since the first start, 0 before it. */
   public long nanosSinceFirstStart() {
-    return everStarted ? System.nanoTime() - firstStartedAt : 0;
+    return hasEverStarted() ? System.nanoTime() - run.firstStartedAt() : 0;
   }
 
-  /**
-   * Records that the server has started, or has restarted after a stop. Does nothing while the
-   * server runs: it has then only recreated a part, as ZooKeeper does after each election.
-   */
-  public void started() {
-    started(System.nanoTime());
+  /** Records a start, and returns whether the server was not running before. */
+  public boolean started() {
+    var now = System.nanoTime();
+    return started(now, now);
   }
 
-  private synchronized void started(long nanos) {
-    if (everStarted && !stopped) {
-      return;
+  synchronized boolean started(long now, long servingSince) {
+    var isNew = run.start(now, servingSince);
+    if (isNew && loop != null) {
+      loop.serverStarted();
     }
-    startedAt = nanos;
-    captured.settle(nanos);
-    if (!everStarted) {
-      firstStartedAt = startedAt;
-      captured.loaders().recordFirstStart();
-    }
-    everStarted = true;
-    stopped = false;
-    var running = loop;
-    if (running != null) {
-      running.serverStarted();
-    }
+    return isNew;
   }
 
   /**
@@ -404,7 +386,7 @@ public final class Server {
    */
   public void startedAsWorker(long nanos) {
     isWorker = true;
-    started(nanos);
+    started(nanos, nanos);
   }
 
   /**
@@ -429,32 +411,37 @@ public final class Server {
    */
   void acceptDeclinedStart() {
     var start = declined;
-    if (start != null && !everStarted && start.goesOn() && acceptSignal(start.hook())) {
+    if (start != null && !hasEverStarted() && start.goesOn() && acceptSignal(start.hook())) {
       start.keepIn(captured);
-      started(start.nanos());
+      started(start.nanos(), start.nanos());
     }
   }
 
-  /**
-   * Records that a stopping hook fired or that the JVM is shutting down. Both may happen, and more
-   * than once.
-   */
-  public synchronized void stopping() {
-    stopped = true;
-    captured.unsettle();
-    var running = loop;
-    if (running != null) {
-      running.serverStopped();
-    }
+  /** Records that the product stops, which may be signaled more than once. */
+  public void stopping() {
+    stopping(null);
   }
 
-  /**
-   * Sets the reporting loop, which is told of later starts and stops, and at once if the server is
-   * stopped now.
-   */
+  /** Records that this instance stops. The product runs on if another instance does. */
+  public synchronized void stopping(@Nullable Object instance) {
+    run.stop(instance);
+    suspendLoopIfStopped();
+  }
+
+  /** Records that the JVM is shutting down, after which no start counts. */
+  public synchronized void ending() {
+    run.end();
+    suspendLoopIfStopped();
+  }
+
+  /** Sets the reporting loop, which is told of each start and stop from now on. */
   public synchronized void setLoop(TelemetryLoop loop) {
     this.loop = loop;
-    if (stopped) {
+    suspendLoopIfStopped();
+  }
+
+  private void suspendLoopIfStopped() {
+    if (loop != null && !isRunning()) {
       loop.serverStopped();
     }
   }

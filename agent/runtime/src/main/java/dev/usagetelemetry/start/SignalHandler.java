@@ -205,7 +205,7 @@ final class SignalHandler implements SignalReceiver {
     if (!isDue) {
       // This JVM may be a stranger's, so the early object is not held yet.
       if (taken != null) {
-        server.captured().keepSettled(hook.slot(), taken);
+        server.captured().keepObject(hook, host, taken);
       }
       return;
     }
@@ -214,49 +214,30 @@ final class SignalHandler implements SignalReceiver {
     if (isFirst) {
       retainEarlyObjects(hook, server, host);
     }
+    var inherited = context.inheritedStart();
+    var concernsShortProfiles = inherited != null && inherited.note(hook, server);
     if (hook.meaning() == Hook.Meaning.STARTED) {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());
       }
-      var isNew = !server.isRunning();
-      server.started();
+      var isNew = server.started();
       // A hook on a method of the server's loop tells the agent's thread nothing new.
       if (isNew || hook.effect() == Hook.Effect.KEEP_ALL) {
         wake();
       }
       if (isNew) {
-        updateRetention(server);
         requestConsentCheck();
       }
     } else if (hook.capturesConfiguration()) {
       requestConsentCheck();
     } else if (hook.meaning() == Hook.Meaning.STOPPING) {
-      if (!server.captured().runsAfterStopOf(taken)) {
-        server.stopping();
-      }
-      updateRetention(server);
-    }
-    updateShortProfiles(hook, server);
-  }
-
-  /** Holds the objects that settled captures have kept while they waited for this hook. */
-  private void retainEarlyObjects(Hook awaited, Server server, Class<?> host) {
-    for (var hook : server.placedHooks()) {
-      if (hook.effect() == Hook.Effect.KEEP_SETTLED && hook.requiredSlot().equals(awaited.slot())) {
-        retain(hook, server, host, server.captured().peek(hook.slot()));
+      // InheritedStart stops a running product, since it has to see what the product ran on.
+      if (!server.isRunning() || !context.profiles().isShort(server.profile())) {
+        server.stopping(taken);
       }
     }
-  }
-
-  /** Lets the products of short profiles start or stop with the server whose hook has fired. */
-  private void updateShortProfiles(Hook hook, Server server) {
-    var inherited = context.inheritedStart();
-    if (inherited != null && inherited.note(hook, server)) {
-      for (var product : inherited.follow()) {
-        if (product == server && product.isRunning()) {
-          product.captured().recordStartByFirstObject();
-        }
-        updateRetention(product);
+    if (inherited != null && concernsShortProfiles) {
+      if (inherited.follow(server)) {
         requestConsentCheck();
       }
       // Without the agent's thread, nothing serves yet, and this JVM may be a tool.
@@ -266,10 +247,12 @@ final class SignalHandler implements SignalReceiver {
     }
   }
 
-  private void updateRetention(Server server) {
-    var known = retention;
-    if (known != null) {
-      known.setRunning(server.profile(), server.isRunning());
+  /** Holds the objects that settled captures have kept while they waited for this hook. */
+  private void retainEarlyObjects(Hook awaited, Server server, Class<?> host) {
+    for (var hook : server.placedHooks()) {
+      if (hook.effect() == Hook.Effect.KEEP_SETTLED && hook.requiredSlot().equals(awaited.slot())) {
+        retain(hook, server, host, server.captured().peek(hook.slot()));
+      }
     }
   }
 
@@ -289,9 +272,7 @@ final class SignalHandler implements SignalReceiver {
     if (object == null) {
       return;
     } else if (hook.effect() == Hook.Effect.DROP) {
-      if (known != null) {
-        known.remove(hook, object);
-      }
+      server.captured().run().leave(hook.slot(), object);
     } else if (needsKeeping(hook, server, host, object)) {
       (known == null ? createRetention() : known).keep(server.captured(), hook, host, object);
     }

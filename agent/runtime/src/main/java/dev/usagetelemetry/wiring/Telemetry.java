@@ -246,7 +246,7 @@ public final class Telemetry implements Runnable {
 
     @Override
     public void run() {
-      server.stopping();
+      server.ending();
     }
   }
 
@@ -259,7 +259,7 @@ public final class Telemetry implements Runnable {
       Runtime.getRuntime()
           .addShutdownHook(AgentThread.of("usage-telemetry-stopping", new Stopping(server)));
     } catch (IllegalStateException shuttingDownAlready) {
-      server.stopping();
+      server.ending();
     }
   }
 }

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the agent holds and reads while servers come and go in one JVM. */
 class RestartsTest {
@@ -36,47 +34,6 @@ class RestartsTest {
   RestartsTest() throws Exception {}
 
   @Test
-  void the_first_object_of_a_new_server_replaces_that_of_the_stopped_one() {
-    capture("pool", 11);
-    capture("server", new Object());
-    stop();
-    capture("pool", 55);
-    capture("pool", 66);
-    capture("server", new Object());
-
-    assertThat(captured.single("pool")).isEqualTo(55);
-  }
-
-  @Test
-  void a_scratch_object_after_a_restart_does_not_replace_one_from_before_the_start() {
-    capture("pool", 64);
-    capture("server", new Object());
-    for (var restart = 0; restart < 2; restart++) {
-      stop();
-      capture("server", new Object());
-      capture("pool", 4);
-      assertThat(captured.single("pool")).isEqualTo(64);
-    }
-
-    stop();
-    capture("pool", 32);
-    assertThat(captured.single("pool")).isEqualTo(32);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_server_that_builds_its_object_after_the_start_replaces_it_at_each_restart(boolean isSame) {
-    var first = new Object();
-    for (var size = 1; size <= 3; size++) {
-      capture("server", isSame ? first : new Object());
-      capture("pool", size);
-      capture("pool", 99);
-      assertThat(captured.single("pool")).isEqualTo(size);
-      stop();
-    }
-  }
-
-  @Test
   void an_object_after_a_restart_replaces_one_that_was_garbage_collected() {
     var old = capture("pool", new Object());
     capture("server", new Object());
@@ -86,7 +43,7 @@ class RestartsTest {
 
     capture("pool", 4);
 
-    assertThat(captured.single("pool")).isEqualTo(4);
+    assertThat(captured.get("pool")).isEqualTo(4);
   }
 
   @Test
@@ -97,7 +54,7 @@ class RestartsTest {
     stop();
     var fresh = capture("pool", kept[1]);
     capture("server", new Object());
-    assertThat(captured.single("options")).isNotNull();
+    assertThat(captured.get("options")).isNotNull();
 
     kept[0] = null;
     kept[1] = null;
@@ -120,7 +77,7 @@ class RestartsTest {
     kept[0] = null;
 
     assertThat(survives(pool)).isTrue();
-    assertThat(captured.single("pool")).isSameAs(pool.get());
+    assertThat(captured.get("pool")).isSameAs(pool.get());
   }
 
   @Test
@@ -180,19 +137,22 @@ class RestartsTest {
   }
 
   private void stop() {
-    retention.setRunning(PROFILE.id(), false);
+    captured.run().stop(null);
   }
 
   private void close(WeakReference<Object> listener) {
     var until = PROFILE.hooks().stream().filter(it -> it.effect() == Hook.Effect.DROP).findAny();
     captured.keep(until.orElseThrow(), RestartsTest.class, listener.get());
-    retention.remove(until.orElseThrow(), listener.get());
+    captured.run().leave("listeners", listener.get());
   }
 
   private WeakReference<Object> capture(String slot, Object object) {
     var hook = PROFILE.hooks().stream().filter(it -> it.slot().equals(slot)).findFirst();
     captured.keep(hook.orElseThrow(), RestartsTest.class, object);
     retention.keep(captured, hook.orElseThrow(), RestartsTest.class, object);
+    if (hook.orElseThrow().meaning() == Hook.Meaning.STARTED) {
+      captured.run().start(System.nanoTime(), System.nanoTime());
+    }
     return new WeakReference<>(object);
   }
 

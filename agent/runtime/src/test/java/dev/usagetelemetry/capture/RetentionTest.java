@@ -39,7 +39,7 @@ class RetentionTest {
     assertThat(survives(server)).isTrue();
     assertThat(survives(config)).isTrue();
 
-    retention.setRunning(PROFILE.id(), false);
+    captured.run().stop(null);
 
     assertThat(survives(server)).isFalse();
     assertThat(survives(config)).isFalse();
@@ -48,7 +48,7 @@ class RetentionTest {
   @Test
   void keeps_nothing_between_a_stop_and_the_next_start() {
     capture("server", new Part());
-    retention.setRunning(PROFILE.id(), false);
+    captured.run().stop(null);
     assertThat(survives(capture("config", new Part()))).isFalse();
     assertThat(survives(capture("server", new Part()))).isTrue();
   }
@@ -72,8 +72,7 @@ class RetentionTest {
   private WeakReference<Object> takeOverFrom(WeakReference<Object> running) {
     var next = new Part();
     capture("oldest", next);
-    assertThat(captured.runsAfterStopOf(running.get())).isTrue();
-    retention.setRunning(PROFILE.id(), true);
+    captured.run().stop(running.get());
     return new WeakReference<>(next);
   }
 
@@ -164,7 +163,7 @@ class RetentionTest {
     captured.keep(hook, woven, object);
     retention.keep(captured, hook, woven, object);
     if (hook.meaning() == Hook.Meaning.STARTED) {
-      retention.setRunning(PROFILE.id(), true);
+      captured.run().start(System.nanoTime(), System.nanoTime());
     }
     return new WeakReference<>(object);
   }

@@ -28,10 +28,10 @@ class ServerQueueTest {
     start(first, second, third);
 
     assertThat(captured.holds("server", third)).isTrue();
-    assertThat(captured.runsAfterStopOf(third)).isTrue();
-    assertThat(captured.runsAfterStopOf(second)).isTrue();
+    assertThat(runsAfterStopOf(third)).isTrue();
+    assertThat(runsAfterStopOf(second)).isTrue();
     assertThat(captured.get("server")).isSameAs(first);
-    assertThat(captured.runsAfterStopOf(first)).isFalse();
+    assertThat(runsAfterStopOf(first)).isFalse();
   }
 
   @Test
@@ -39,17 +39,17 @@ class ServerQueueTest {
     start(first, third, third, second);
 
     assertThat(captured.hostClass()).isEqualTo(Object.class);
-    assertThat(captured.runsAfterStopOf(first)).isTrue();
+    assertThat(runsAfterStopOf(first)).isTrue();
     assertThat(captured.get("server")).isSameAs(third);
     assertThat(captured.hostClass()).isEqualTo(third.getClass());
-    assertThat(captured.runsAfterStopOf(third)).isTrue();
-    assertThat(captured.runsAfterStopOf(second)).isFalse();
+    assertThat(runsAfterStopOf(third)).isTrue();
+    assertThat(runsAfterStopOf(second)).isFalse();
   }
 
   @Test
   void a_start_after_the_stop_replaces_the_first_although_it_is_still_there() {
     start(first);
-    captured.runsAfterStopOf(first);
+    runsAfterStopOf(first);
     start(second);
 
     assertThat(captured.get("server")).isSameAs(second);
@@ -59,8 +59,8 @@ class ServerQueueTest {
   void the_stop_of_one_that_never_started_is_none_and_one_that_names_no_server_stops_all() {
     start(first, third);
 
-    assertThat(captured.runsAfterStopOf(second)).isTrue();
-    assertThat(captured.runsAfterStopOf("a launcher")).isFalse();
+    assertThat(runsAfterStopOf(second)).isTrue();
+    assertThat(runsAfterStopOf("a launcher")).isFalse();
     assertThat(captured.holds("server", third)).isFalse();
   }
 
@@ -73,6 +73,12 @@ class ServerQueueTest {
   private void start(Object... servers) {
     for (var server : servers) {
       captured.keep(STARTED, server.getClass(), server);
+      captured.run().start(System.nanoTime(), System.nanoTime());
     }
+  }
+
+  private boolean runsAfterStopOf(Object server) {
+    captured.run().stop(server);
+    return captured.run().isRunning();
   }
 }

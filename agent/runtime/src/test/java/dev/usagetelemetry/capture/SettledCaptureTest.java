@@ -57,7 +57,7 @@ class SettledCaptureTest {
     var portOpenedAt = System.nanoTime() - 1;
     var scratch = capture(new Object());
 
-    captured.recordStart(portOpenedAt);
+    captured.run().start(System.nanoTime(), portOpenedAt);
     System.gc();
 
     assertThat(scratch.get()).isNull();
@@ -102,46 +102,6 @@ class SettledCaptureTest {
     assertThat(captured.settled("options").seen()).isEqualTo(SettledCapture.Seen.ONE);
   }
 
-  @Test
-  void a_scratch_object_after_a_restart_does_not_pass_for_the_first() {
-    capture(64);
-    setRunning(true);
-    setRunning(false);
-    setRunning(true);
-    assertThat(read("options")).isEqualTo(64);
-
-    capture(4);
-
-    assertUnknown();
-  }
-
-  @Test
-  void a_server_may_build_its_one_object_after_each_start() {
-    for (var size = 1; size <= 3; size++) {
-      captured.settle(System.nanoTime() - 1);
-      capture(size);
-      assertThat(read("options")).isEqualTo(size);
-      captured.unsettle();
-    }
-
-    captured.settle(System.nanoTime() - 1);
-    capture(3);
-    capture(99);
-    assertUnknown();
-  }
-
-  @Test
-  void a_product_that_reloads_behind_a_running_platform_may_build_a_new_object() {
-    capture(4);
-    setRunning(true);
-    setRunning(false);
-
-    captured.recordStartByFirstObject();
-    capture(64);
-
-    assertThat(read("options")).isEqualTo(64);
-  }
-
   private void assertUnknown() {
     assertThatThrownBy(() -> read("options exists", "0"))
         .isInstanceOfSatisfying(ReadingFailed.class, it -> assertThat(it.isWithheld()).isTrue());
@@ -153,7 +113,11 @@ class SettledCaptureTest {
   }
 
   private void setRunning(boolean isRunning) {
-    retention.setRunning(PROFILE.id(), isRunning);
+    if (isRunning) {
+      captured.run().start(System.nanoTime(), System.nanoTime());
+    } else {
+      captured.run().stop(null);
+    }
   }
 
   private WeakReference<Object> capture(Object object) {

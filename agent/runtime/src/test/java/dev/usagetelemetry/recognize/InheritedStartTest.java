@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.capture.Retention;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.profile.ProfileReader;
 import dev.usagetelemetry.schedule.SimulatedTicker;
@@ -110,17 +109,15 @@ class InheritedStartTest {
   void after_a_restart_only_settings_that_came_after_the_port_are_replaced(
       boolean comeFirst, String expected) throws Exception {
     var captured = server("shop").captured();
-    var retention = new Retention(() -> new Class<?>[0]);
     if (!comeFirst) {
       fire("jvm", "bind");
     }
     fire("shop", "configure", "old");
-    retention.keep(captured, hook("shop", "configure"), getClass(), "old");
     fire("jvm", "bind");
     assertThat(chosen()).isEqualTo("shop");
 
-    retention.setRunning("shop", false);
-    retention.setRunning("shop", true);
+    fire("jvm", "close");
+    fire("jvm", "bind");
     fire("shop", "configure", "new");
 
     assertThat(captured.get("settings")).isEqualTo(expected);
@@ -257,7 +254,7 @@ class InheritedStartTest {
       server.stopping();
     }
     if (inherited.note(hook, server)) {
-      inherited.follow();
+      inherited.follow(server);
     }
   }
 

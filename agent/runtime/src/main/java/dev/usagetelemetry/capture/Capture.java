@@ -1,0 +1,54 @@
+package dev.usagetelemetry.capture;
+
+import dev.usagetelemetry.model.Hook;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one name of a profile has captured. Each value of {@code keep} is a subclass, which answers
+ * the events of a {@link ServerRun}. The run calls the methods for its events under its lock.
+ *
+ * <p>A capture is <i>empty</i> until its hook brings an object, which is then <i>kept</i>. A kept
+ * object is <i>gone</i> once the garbage collector has taken it. That differs from empty, since
+ * only an empty capture says something about the server. A stop empties no capture, because the
+ * next server may share the object.
+ */
+abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCapture, SetCapture {
+
+  volatile @Nullable CapturedObject kept;
+
+  /**
+   * Takes the object of a hook, on the server's thread.
+   *
+   * @param woven the instrumented class in which the hook has fired
+   * @return whether the object makes up for an earlier one that the hook could not read
+   */
+  abstract boolean keep(Hook hook, Class<?> woven, Object object);
+
+  /** The server has started, and serves since this value of {@link System#nanoTime}. */
+  void started(long since) {}
+
+  /** The server that has served since this value of {@link System#nanoTime} has stopped. */
+  void stopped(long since) {}
+
+  /** The next server builds its objects after its start, whatever the last server did. */
+  void forgetOrder() {}
+
+  /** The reported server has stopped, and one that ran beside it is reported now. */
+  void takenOver() {}
+
+  /** Returns the kept object without noting the time, which would slow down a hook. */
+  final @Nullable Object peek() {
+    var known = kept;
+    return known == null ? null : known.peek();
+  }
+
+  @Nullable Object read() {
+    var known = kept;
+    return known == null ? null : known.object();
+  }
+
+  @Nullable CapturedObject findGone() {
+    var known = kept;
+    return known == null || known.object() != null ? null : known;
+  }
+}

@@ -1,0 +1,195 @@
+package dev.usagetelemetry.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.model.Hook;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * What each value of {@code keep} reads after a row of events. A small letter is a captured object,
+ * and a minus removes it from a set. {@code +A} and {@code -A} start and stop one of several
+ * servers. A {@code port} opens, and is {@code noticed} later. At a {@code reload}, a short
+ * profile's product starts again behind its platform. "Doubt" means that an opt-out cannot rely on
+ * the capture.
+ */
+class KeepTableTest {
+
+  private final CapturedObjects captured = new CapturedObjects();
+  private final ServerRun run = captured.run();
+  private final Map<String, Object> objects = new HashMap<>();
+  private long portOpenedAt;
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          a b start,                        b
+          a start b,                        b
+          a start stop,                     a
+          a start stop start,               a
+          a start stop start b,             b
+          """)
+  void latest_reads_the_last_object(String events, String expected) throws Exception {
+    assertThat(after("\"latest\"", events)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          a b start c,                      a
+          start a b,                        a
+          a start b stop,                   a
+          a start stop start,               a
+          a start stop start a,             a
+          a start stop b start,             b
+          a start stop start stop b,        b
+          start a stop start b,             b
+          start a b stop start c,           c
+          a start stop reload b,            b
+          a port noticed stop start a,      a
+          port a noticed stop start b,      b
+          a +A +B -A b,                     b
+          a start stop start b,             a
+          a start stop b c start,           b
+          """)
+  void first_reads_the_first_object_of_the_running_server(String events, String expected)
+      throws Exception {
+    assertThat(after("\"first\"", events)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          a b start,                        b
+          start a,                          a
+          a start a,                        a
+          a start b,                        unknown in doubt
+          start a b,                        unknown in doubt
+          a start b a,                      unknown in doubt
+          a b port noticed,                 b
+          a port b noticed,                 unknown in doubt
+          a start proxy,                    a in doubt
+          a start b stop,                   unknown in doubt
+          a start b stop start,             unknown in doubt
+          a start b stop c start,           c
+          a start stop start,               a
+          a start stop start b,             unknown in doubt
+          start a stop start b,             b
+          start a stop start a b,           unknown in doubt
+          a start stop reload b,            b
+          """)
+  void settled_reads_the_only_object_of_the_running_server(String events, String expected)
+      throws Exception {
+    assertThat(after("\"settled\"", events)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          a start b a,                      a b
+          a b -a,                           b
+          a -a,                             ''
+          a start stop start b,             a b
+          """)
+  void all_reads_each_object_until_it_is_removed(String events, String expected) throws Exception {
+    after("\"all\", \"until\": \"exit of a.Options.close()\"", events);
+
+    assertThat(captured.all("options").stream().map(this::nameOf).sorted())
+        .containsExactly(expected.isEmpty() ? new String[0] : expected.split(" "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          a,                                false
+          start,                            true
+          start start stop,                 false
+          stop start,                       true
+          start stop start,                 true
+          +A +B -A,                         true
+          +A +B -B -A,                      false
+          start shutdown start,             false
+          """)
+  void a_server_runs_from_a_start_to_the_stop_of_its_last_instance(String events, boolean runs)
+      throws Exception {
+    after("\"latest\"", events);
+
+    assertThat(run.isRunning()).isEqualTo(runs);
+  }
+
+  private String after(String keep, String events) throws Exception {
+    var hooks =
+        OneServer.profile(
+                """
+                "capture": {
+                  "server": { "on": "exit of a.B.start()", "keep": "first", "means": "started" },
+                  "options": { "on": "construction of a.Options()", "keep": %s }
+                }
+                """
+                    .formatted(keep))
+            .hooks();
+    for (var event : events.split(" ", -1)) {
+      apply(event, hooks);
+    }
+    var value = captured.isAmbiguous("options") ? "unknown" : nameOf(captured.get("options"));
+    return captured.isInDoubt("options") ? value + " in doubt" : value;
+  }
+
+  private void apply(String event, List<Hook> hooks) throws Exception {
+    var now = nextTick();
+    switch (event) {
+      case "start" -> run.start(now, now);
+      case "stop" -> run.stop(null);
+      case "shutdown" -> run.end();
+      case "port" -> portOpenedAt = now;
+      case "noticed" -> run.start(now, portOpenedAt);
+      case "reload" -> {
+        run.expectObjectsAfterStart();
+        run.start(now, now);
+      }
+      case "+A", "+B" -> {
+        captured.keep(hooks.get(0), getClass(), named(event.substring(1)));
+        run.start(now, now);
+      }
+      case "-A", "-B" -> run.stop(named(event.substring(1)));
+      case "-a" -> captured.keep(hooks.get(2), getClass(), named("a"));
+      case "proxy" -> captured.keep(hooks.get(1), getClass(), proxy());
+      default -> captured.keep(hooks.get(1), getClass(), named(event));
+    }
+  }
+
+  /** Gives each event a time of its own, even with a coarse clock. */
+  private static long nextTick() {
+    var before = System.nanoTime();
+    while (System.nanoTime() == before) {
+      Thread.onSpinWait();
+    }
+    return System.nanoTime();
+  }
+
+  private Object named(String name) {
+    return objects.computeIfAbsent(name, unused -> new Object());
+  }
+
+  private String nameOf(Object object) {
+    return objects.keySet().stream()
+        .filter(name -> objects.get(name) == object)
+        .collect(Collectors.joining());
+  }
+
+  private Object proxy() {
+    return Proxy.newProxyInstance(
+        getClass().getClassLoader(), new Class<?>[] {Runnable.class}, (self, method, all) -> null);
+  }
+}
