@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A capture with {@code "keep": "settled"} in a running JVM, whose product has its own switch. */
+/**
+ * A capture with {@code "keep": "settled"} or {@code "first"} in a running JVM, whose product has
+ * its own switch.
+ */
 @Tag("full")
 class SettledCaptureIT {
 
@@ -59,6 +62,20 @@ class SettledCaptureIT {
   }
 
   @Test
+  void settings_that_a_first_capture_passes_over_at_a_restart_hold_back_the_messages()
+      throws Exception {
+    try (var arcade = start("\"keep\": \"first\"")) {
+      arcade.say("open on start on");
+      vendor.awaitAny();
+
+      arcade.say("stop start off");
+
+      arcade.awaitOnConsole("or a further object");
+      arcade.awaitOnConsole(HELD_BACK);
+    }
+  }
+
+  @Test
   void an_early_object_is_held_only_once_the_product_runs() throws Exception {
     try (var arcade = start()) {
       arcade.say("on collect");
@@ -83,6 +100,10 @@ class SettledCaptureIT {
   }
 
   private JavaProcess start() throws Exception {
+    return start("\"keep\": \"settled\", \"after\": \"engine\"");
+  }
+
+  private JavaProcess start(String keep) throws Exception {
     var program =
         ClientSources.compile(Built.jdk(), ".", "short/Arcade.java", directory.resolve("classes"));
     var profiles = Files.createDirectory(directory.resolve("profiles"));
@@ -99,10 +120,11 @@ class SettledCaptureIT {
           "capture": {
             "engine": { "on": "exit of Engine.start()", "means": "started" },
             "stop": { "on": "entry of Engine.stop()", "means": "stopping" },
-            "options": { "on": "construction of Options(..)", "keep": "settled", "after": "engine" } },
+            "options": { "on": "construction of Options(..)", %s } },
           "optOut": { "if": "options exists and not options.isStatistics()",
             "setting": "statistics", "wholeJvm": true } }
-        """);
+        """
+            .formatted(keep));
     var settings = "profiles=profiles,first-report=1s,interval=1s,endpoint=" + vendor.url();
     // With this much room, no garbage collection comes before the test asks for one.
     return new JavaCommand(directory)

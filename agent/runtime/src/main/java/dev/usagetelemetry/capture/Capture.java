@@ -36,6 +36,16 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
   /** The reported server has stopped, and one that ran beside it is reported now. */
   void takenOver() {}
 
+  /** Returns whether the server may use an object that this capture has seen but not kept. */
+  boolean isInDoubt() {
+    return false;
+  }
+
+  final boolean isKept(Object object) {
+    var known = kept;
+    return known != null && known.isSameAs(object);
+  }
+
   /** Returns the kept object without noting the time, which would slow down a hook. */
   final @Nullable Object peek() {
     var known = kept;

@@ -112,7 +112,8 @@ public final class CapturedObjects {
 
   /** Returns whether the server may use an object that this capture has seen but not kept. */
   public boolean isInDoubt(String slot) {
-    return captures.get(slot) instanceof SettledCapture capture && capture.isInDoubt();
+    var capture = captures.get(slot);
+    return capture != null && capture.isInDoubt();
   }
 
   /** Returns whether {@code until} has fired for an object that this set did not have. */

@@ -1,12 +1,15 @@
 package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.model.Hook;
+import java.lang.ref.WeakReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code "keep": "first"}: the first object stays until it is gone or its server has stopped.
  *
  * <p>A server that built the object before its start has its chance to replace it before the next
- * start, so an object after that start is a scratch copy. Any other server may still build its own.
+ * start. Any other server may still build its own. After a restart or a redeployment, an object
+ * that was passed over may be the new settings and no scratch copy, so the capture is in doubt.
  */
 final class FirstCapture extends Capture {
 
@@ -18,6 +21,10 @@ final class FirstCapture extends Capture {
 
   private final ServerRun run;
   private volatile Replaceable replaceable = Replaceable.NO;
+  private volatile WeakReference<@Nullable Class<?>> keptIn = new WeakReference<>(null);
+  private volatile boolean hasPassedOver;
+  private volatile boolean hasSeenOtherCopy;
+  private boolean wasTakenOver;
   private long keptAt;
 
   FirstCapture(ServerRun run) {
@@ -26,20 +33,38 @@ final class FirstCapture extends Capture {
 
   @Override
   boolean keep(Hook hook, Class<?> woven, Object object) {
-    if (replaceable != Replaceable.NO || peek() == null) {
-      replace(object);
+    var own = replaceable == Replaceable.NO ? peek() : null;
+    if (own == null) {
+      own = replace(woven, object);
+    }
+    if (!hasPassedOver && !isKept(object)) {
+      hasPassedOver = true;
+    }
+    if (isOtherCopy(woven, keptIn.get()) || isOtherCopy(object.getClass(), own.getClass())) {
+      hasSeenOtherCopy = true;
     }
     return false;
   }
 
-  private void replace(Object object) {
+  /** Keeps this object unless another thread was faster, and returns the object that is kept. */
+  private Object replace(Class<?> woven, Object object) {
     synchronized (run) {
-      if (replaceable != Replaceable.NO || peek() == null) {
-        kept = new CapturedObject(object);
-        keptAt = System.nanoTime();
-        replaceable = Replaceable.NO;
+      var own = replaceable == Replaceable.NO ? peek() : null;
+      if (own != null) {
+        return own;
       }
+      // Only a stop ends the use of an object that was passed over.
+      hasPassedOver &= replaceable == Replaceable.NO || wasTakenOver;
+      kept = new CapturedObject(object);
+      keptIn = new WeakReference<>(woven);
+      keptAt = System.nanoTime();
+      replaceable = Replaceable.NO;
+      return object;
     }
+  }
+
+  private static boolean isOtherCopy(Class<?> type, @Nullable Class<?> known) {
+    return type != known && (known == null || type.getName().equals(known.getName()));
   }
 
   @Override
@@ -49,6 +74,7 @@ final class FirstCapture extends Capture {
 
   @Override
   void stopped(long since) {
+    wasTakenOver = false;
     if (replaceable == Replaceable.NO) {
       replaceable = keptAt - since <= 0 ? Replaceable.UNTIL_START : Replaceable.YES;
     }
@@ -61,6 +87,15 @@ final class FirstCapture extends Capture {
 
   @Override
   void takenOver() {
+    wasTakenOver = true;
     replaceable = Replaceable.YES;
+  }
+
+  @Override
+  boolean isInDoubt() {
+    synchronized (run) {
+      var isRestarting = run.isPaused() && replaceable == Replaceable.NO;
+      return hasPassedOver && (isRestarting || run.mayHaveRestarted() || hasSeenOtherCopy);
+    }
   }
 }

@@ -27,6 +27,7 @@ public final class ServerRun {
   private final CapturedObjects objects;
   private volatile State state = State.NEW;
   private volatile boolean hasEverStarted;
+  private boolean mayHaveRestarted;
   private volatile long startedAt;
   private volatile long firstStartedAt;
   private volatile @Nullable HeldCaptures holder;
@@ -47,6 +48,7 @@ public final class ServerRun {
    */
   public synchronized boolean start(long now, long since) {
     var before = state;
+    mayHaveRestarted |= before != State.NEW;
     if (before == State.RUNNING || before == State.ENDED) {
       return false;
     } else if (!hasEverStarted) {
@@ -147,6 +149,11 @@ public final class ServerRun {
   boolean isPaused() {
     var now = state;
     return now != State.NEW && now != State.RUNNING;
+  }
+
+  /** Returns whether a start has followed a stop or another start, whose stop no hook may see. */
+  boolean mayHaveRestarted() {
+    return mayHaveRestarted;
   }
 
   public boolean isRunning() {

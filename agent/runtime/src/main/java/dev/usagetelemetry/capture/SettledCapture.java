@@ -42,8 +42,7 @@ public final class SettledCapture extends Capture {
       var isLate = run.isServing();
       // A server that builds its object before its start, and has built no new one, uses the old.
       var isFurther = hasObjectSinceStop || (isLate && cameBeforeLastStart);
-      var known = kept;
-      if (isFurther && known != null && known.isSameAs(object)) {
+      if (isFurther && isKept(object)) {
         return false;
       }
       latestAt = System.nanoTime();
@@ -84,6 +83,7 @@ public final class SettledCapture extends Capture {
     return seen;
   }
 
+  @Override
   boolean isInDoubt() {
     return isUnknown() || hasSeenProxy;
   }

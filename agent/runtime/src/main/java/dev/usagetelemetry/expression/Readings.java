@@ -12,6 +12,7 @@ import dev.usagetelemetry.model.Field.Cases;
 import dev.usagetelemetry.model.Field.Source;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.profile.CaptureNames;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
 import dev.usagetelemetry.reflect.Comparing;
@@ -21,7 +22,6 @@ import dev.usagetelemetry.reflect.Unwrapping;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -280,7 +280,7 @@ public final class Readings {
    * garbage collected or there were too many objects to keep.
    */
   public boolean dependsOnGoneObject(List<Expr> expressions) {
-    for (var capture : capturesIn(expressions)) {
+    for (var capture : CaptureNames.in(expressions, lets)) {
       if (captured.isGone(capture)) {
         return true;
       }
@@ -297,7 +297,7 @@ public final class Readings {
    * available.
    */
   public boolean lackAllCaptures(List<Expr> expressions) {
-    var captures = capturesIn(expressions);
+    var captures = CaptureNames.in(expressions, lets);
     for (var capture : captures) {
       if (captured.get(capture) != null) {
         return false;
@@ -310,33 +310,12 @@ public final class Readings {
    * Returns whether the server may use an object that these expressions' captures have not kept.
    */
   public boolean havePassedOverAnObject(List<Expr> expressions) {
-    for (var capture : capturesIn(expressions)) {
+    for (var capture : CaptureNames.in(expressions, lets)) {
       if (captured.isInDoubt(capture)) {
         return true;
       }
     }
     return false;
-  }
-
-  private Set<String> capturesIn(List<Expr> expressions) {
-    var names = new HashSet<String>();
-    addNames(expressions, names);
-    names.removeAll(lets.keySet());
-    return names;
-  }
-
-  /**
-   * Collects the names that expressions use, also through {@code let}s (named expressions). Follows
-   * each let only once, since the time could otherwise double with each level.
-   */
-  private void addNames(List<Expr> expressions, Set<String> to) {
-    for (var expression : expressions) {
-      if (!(expression instanceof Expr.Name name)) {
-        addNames(expression.operands(), to);
-      } else if (to.add(name.name())) {
-        addNames(lets.getOrDefault(name.name(), List.of()), to);
-      }
-    }
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.usagetelemetry.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.model.Hook;
 import java.lang.reflect.Proxy;
@@ -16,14 +17,19 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What each value of {@code keep} reads after a row of events. A small letter is a captured object,
  * and a minus removes it from a set. {@code +A} and {@code -A} start and stop one of several
  * servers. A {@code port} opens, and is {@code noticed} later. At a {@code reload}, a short
- * profile's product starts again behind its platform. "Doubt" means that an opt-out cannot rely on
- * the capture.
+ * profile's product starts again behind its platform. A digit is the war that has the object's
+ * class, {@code war2} moves the hook to a second war, and the kept object can be {@code gone}.
+ * "Doubt" means that an opt-out cannot rely on the capture.
  */
 class KeepTableTest {
+
+  static final class Hooked {}
 
   private final CapturedObjects captured = new CapturedObjects();
   private final ServerRun run = captured.run();
   private final Map<String, Object> objects = new HashMap<>();
+  private final Map<Character, Class<?>> wars = new HashMap<>();
+  private Class<?> woven = Hooked.class;
   private long portOpenedAt;
 
   @ParameterizedTest
@@ -57,8 +63,22 @@ class KeepTableTest {
           a port noticed stop start a,      a
           port a noticed stop start b,      b
           a +A +B -A b,                     b
-          a start stop start b,             a
-          a start stop b c start,           b
+          a start b stop c start,           c
+          a start stop start b,             a in doubt
+          a start b stop start,             a in doubt
+          a start stop b c,                 b in doubt
+          a start stop b start c,           b in doubt
+          start a stop start b c,           b in doubt
+          a start stop start b stop,        a in doubt
+          a start stop start b stop c start, c
+          a start stop start b gone c,      c in doubt
+          a start start,                    a
+          a start b start,                  a in doubt
+          a +A b +B,                        a in doubt
+          a +A b +B -A c,                   c in doubt
+          a1 start b1,                      a1
+          a1 start b2,                      a1 in doubt
+          a start war2 b,                   a in doubt
           """)
   void first_reads_the_first_object_of_the_running_server(String events, String expected)
       throws Exception {
@@ -165,7 +185,14 @@ class KeepTableTest {
       case "-A", "-B" -> run.stop(named(event.substring(1)));
       case "-a" -> captured.keep(hooks.get(2), getClass(), named("a"));
       case "proxy" -> captured.keep(hooks.get(1), getClass(), proxy());
-      default -> captured.keep(hooks.get(1), getClass(), named(event));
+      case "war2" -> woven = new CopyingLoader(null).copy(Hooked.class);
+      case "gone" -> {
+        objects.values().remove(captured.get("options"));
+        while (!captured.isGone("options")) {
+          System.gc();
+        }
+      }
+      default -> captured.keep(hooks.get(1), woven, named(event));
     }
   }
 
@@ -178,8 +205,19 @@ class KeepTableTest {
     return System.nanoTime();
   }
 
-  private Object named(String name) {
-    return objects.computeIfAbsent(name, unused -> new Object());
+  private Object named(String name) throws Exception {
+    if (!objects.containsKey(name)) {
+      var type = name.length() == 1 ? Object.class : classOfWar(name.charAt(1));
+      objects.put(name, type.getConstructor().newInstance());
+    }
+    return objects.get(name);
+  }
+
+  private Class<?> classOfWar(char digit) throws Exception {
+    if (!wars.containsKey(digit)) {
+      wars.put(digit, new CopyingLoader(null).copy(RetentionTest.Part.class));
+    }
+    return wars.get(digit);
   }
 
   private String nameOf(Object object) {
