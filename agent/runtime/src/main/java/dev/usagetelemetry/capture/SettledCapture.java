@@ -7,6 +7,9 @@ import dev.usagetelemetry.reflect.Proxies;
  * {@code "keep": "settled"}: checks that a class has one object. Frameworks build settings twice,
  * so an object may be replaced until the server has started. After that, nothing shows whether a
  * further object is a reload or a scratch copy, so the capture becomes unknown and keeps neither.
+ *
+ * <p>An object from a newer copy of its class belongs to a new deployment, and begins anew. The
+ * capture stays in doubt from then on, since the earlier deployment may still run.
  */
 public final class SettledCapture extends Capture {
 
@@ -20,12 +23,14 @@ public final class SettledCapture extends Capture {
   }
 
   private final ServerRun run;
+  private final ClassCopies copies = new ClassCopies();
   private boolean hasObjectSinceStop;
   private boolean cameBeforeLastStart;
   private long firstAt;
   private long latestAt;
   private volatile Seen seen = Seen.NOTHING;
   private volatile boolean hasSeenProxy;
+  private volatile boolean hasSeenOtherCopy;
 
   SettledCapture(ServerRun run) {
     this.run = run;
@@ -42,14 +47,17 @@ public final class SettledCapture extends Capture {
       var isLate = run.isServing();
       // A server that builds its object before its start, and has built no new one, uses the old.
       var isFurther = hasObjectSinceStop || (isLate && cameBeforeLastStart);
+      var isHookInNewCopy = copies.addIsNewCopy(woven);
+      var isNewCopy = copies.addIsNewCopy(object.getClass()) || isHookInNewCopy;
       if (isFurther && isKept(object)) {
         return false;
       }
       latestAt = System.nanoTime();
-      if (isFurther) {
+      hasSeenOtherCopy |= isFurther && isNewCopy;
+      if (isFurther && !isNewCopy) {
         seen = isLate ? Seen.FURTHER_AFTER_START : Seen.SEVERAL_BEFORE_START;
       } else {
-        seen = isLate ? Seen.ONE_AFTER_START : Seen.ONE;
+        seen = isLate && !isNewCopy ? Seen.ONE_AFTER_START : Seen.ONE;
         firstAt = latestAt;
       }
       hasObjectSinceStop = true;
@@ -85,7 +93,7 @@ public final class SettledCapture extends Capture {
 
   @Override
   boolean isInDoubt() {
-    return isUnknown() || hasSeenProxy;
+    return isUnknown() || hasSeenProxy || hasSeenOtherCopy;
   }
 
   boolean isUnknown() {

@@ -105,6 +105,18 @@ class KeepTableTest {
           a start stop start b,             unknown in doubt
           start a stop start b,             b
           start a stop start a b,           unknown in doubt
+          a1 start b2,                      b2 in doubt
+          a1 start b2 c3,                   c3 in doubt
+          a1 start b1 c2,                   c2 in doubt
+          a1 start b2 c2,                   unknown in doubt
+          a1 start b2 c1,                   unknown in doubt
+          a1 b2 start,                      b2 in doubt
+          a1 port b2 noticed,               b2 in doubt
+          a1 start stop b2 start,           b2
+          a start b2,                       unknown in doubt
+          a start war2 b,                   b in doubt
+          a start war2 a,                   a
+          a start war2 b c,                 unknown in doubt
           a start stop reload b,            b
           """)
   void settled_reads_the_only_object_of_the_running_server(String events, String expected)
