@@ -207,6 +207,11 @@ public final class CapturedObjects {
     return host.get();
   }
 
+  /** Returns whether the server's classes were unloaded, as after an undeployment. */
+  public boolean isHostClassGone() {
+    return host.isGone();
+  }
+
   /** Returns the server's class loader: null for the boot loader or when nothing was captured. */
   public @Nullable ClassLoader loader() {
     var woven = hostClass();

@@ -43,6 +43,10 @@ final class HostClass {
     started = woven;
   }
 
+  boolean isGone() {
+    return latest != null && get() == null;
+  }
+
   @Nullable Class<?> get() {
     var reference = started == null ? latest : started;
     return reference == null ? null : reference.get();

@@ -84,8 +84,8 @@ public final class Absence {
    * them is explained.
    */
   public String why(Source source) {
-    if (source instanceof Alternatives) {
-      return why(source.expressions());
+    if (source instanceof Alternatives ways) {
+      return why(ways.own().isEmpty() ? ways.expressions() : ways.own());
     }
     for (var condition : source.expressions()) {
       return "no condition can be evaluated: " + why(condition);

@@ -288,6 +288,10 @@ public final class Readings {
     return false;
   }
 
+  boolean isHostClassGone() {
+    return captured.isHostClassGone();
+  }
+
   boolean dependsOnGoneObject(Expr expr) {
     return dependsOnGoneObject(List.of(expr));
   }

@@ -44,7 +44,7 @@ final class TypedReadings {
     }
     var value =
         field.source() instanceof Alternatives ways
-            ? valueFor(kind, ways.expressions())
+            ? valueFor(kind, ways)
             : readings.read(field.source(), null);
     if (value == null) {
       return kind instanceof FieldKind.Id id
@@ -190,16 +190,18 @@ final class TypedReadings {
 
   /**
    * Returns the value of the first of these expressions that has one, or null. If a version is
-   * withheld, it may still come from another source.
+   * withheld, it may still come from the profile's other expressions. A version from outside the
+   * profile never stands in for an unknown one, since the server may have been upgraded.
    */
-  private @Nullable Object valueFor(FieldKind kind, List<Expr> alternatives) {
+  private @Nullable Object valueFor(FieldKind kind, Alternatives ways) {
     if (!(kind instanceof FieldKind.Version)) {
-      return readings.first(alternatives, null, kind.canRevealText());
+      return readings.first(ways.expressions(), null, kind.canRevealText());
     }
     try {
-      return firstVersion(readings, alternatives);
+      var isUnknown = !ways.own().isEmpty() && readings.isHostClassGone();
+      return firstVersion(readings, isUnknown ? ways.own() : ways.expressions());
     } catch (ReadingFailed failed) {
-      var other = failed.isWithheld() ? firstVersion(readings.tolerant(), alternatives) : null;
+      var other = failed.isWithheld() ? firstVersion(readings.tolerant(), ways.own()) : null;
       if (other == null) {
         throw failed;
       }

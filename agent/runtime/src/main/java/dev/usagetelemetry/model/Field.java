@@ -1,5 +1,6 @@
 package dev.usagetelemetry.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,8 +65,29 @@ public record Field(
     List<Expr> expressions();
   }
 
-  /** A source whose value is that of the first expression that has a value. */
-  public record Alternatives(List<Expr> expressions) implements Source {}
+  /**
+   * A source whose value is that of the first expression that has a value.
+   *
+   * @param own the profile's expressions
+   * @param ifMissing a version from outside the profile, for a server that states none; usually
+   *     null
+   */
+  public record Alternatives(List<Expr> own, Expr.@Nullable Literal ifMissing) implements Source {
+
+    public Alternatives(List<Expr> own) {
+      this(own, null);
+    }
+
+    @Override
+    public List<Expr> expressions() {
+      if (ifMissing == null) {
+        return own;
+      }
+      var all = new ArrayList<>(own);
+      all.add(ifMissing);
+      return all;
+    }
+  }
 
   /**
    * A source whose value is the word of the first condition that holds. It is a list and not a map,

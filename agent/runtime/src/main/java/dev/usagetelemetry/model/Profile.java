@@ -1,6 +1,5 @@
 package dev.usagetelemetry.model;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -190,11 +189,7 @@ public record Profile(
                 new FieldKind.Version(List.of()),
                 new Field.Alternatives(List.of()),
                 "Version of the server");
-    var expressions = new ArrayList<Expr>();
-    if (stated.source() instanceof Field.Alternatives ways) {
-      expressions.addAll(ways.expressions());
-    }
-    expressions.add(new Expr.Literal(version.get()));
+    var own = stated.source() instanceof Field.Alternatives ways ? ways.own() : List.<Expr>of();
     var complete = new LinkedHashMap<String, Entry>();
     complete.put(
         "version",
@@ -202,7 +197,7 @@ public record Profile(
             stated.kind() instanceof FieldKind.Version kind
                 ? kind
                 : new FieldKind.Version(List.of()),
-            new Field.Alternatives(List.copyOf(expressions)),
+            new Field.Alternatives(own, new Expr.Literal(version.get())),
             stated.about(),
             stated.span(),
             stated.unit(),

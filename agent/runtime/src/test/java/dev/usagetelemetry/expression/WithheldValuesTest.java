@@ -12,6 +12,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +127,46 @@ class WithheldValuesTest {
                 assertThat(plugins.versions())
                     .containsExactly(
                         new Reading.Named("Mail", ""), new Reading.Named("Ldap", "1.0.0")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          "unset"                      | 3.0.0
+          ["built", "server.version"]  | 1.0.0
+          ["built", "'1.1.0'"]         | 1.1.0
+          """)
+  void a_release_stands_in_only_for_a_missing_version(String source, String expected) {
+    assertThat(readings().read(backedByRelease(source))).isEqualTo(new Reading.Version(expected));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"built\"", "[\"unset\", \"built\"]", "[\"built\", \"unset\"]"})
+  void a_release_does_not_stand_in_for_a_withheld_version(String source) {
+    assertThatThrownBy(() -> readings().read(backedByRelease(source)))
+        .hasMessageContaining("has changed");
+  }
+
+  @Test
+  void a_release_does_not_stand_in_for_the_version_of_unloaded_classes() throws IOException {
+    captured.keep(PROFILE.hooks().get(0), new CopyingLoader(null).copy(Shop.class), shop);
+    while (captured.hostClass() != null) {
+      System.gc();
+    }
+
+    assertThat(readings().read(backedByRelease("\"manifest('Build-Tag')\""))).isNull();
+  }
+
+  private static Field backedByRelease(String source) {
+    var parts =
+        """
+        "let": { "built": "1", "unset": "1" }, "message": { "version": { "version": %s } }
+        """;
+    var profile = OneServer.profile(parts.formatted(source)).withVersion(Optional.of("3.0.0"));
+    return (Field) profile.message().get("version");
   }
 
   @Test
