@@ -140,7 +140,7 @@ public final class Profiles {
   }
 
   /** Returns whether the operator or the vendor has given the agent this profile. */
-  boolean isGiven(String id, List<String> brandedFor) {
+  public boolean isGiven(String id, List<String> brandedFor) {
     return brandedFor.contains(id) || customIds().contains(id);
   }
 

@@ -45,10 +45,8 @@ final class Ranking {
       return hasHigherRank(one, other);
     } else if (isShortBesideBuiltIn(one, other) || isShortBesideBuiltIn(other, one)) {
       return profiles.isShort(one.id());
-    } else if (one.parts().contains(other.id()) || other.parts().contains(one.id())) {
-      return one.parts().contains(other.id());
-    } else if (one.rank() != other.rank()) {
-      return hasHigherRank(one, other);
+    } else if (one.outranks(other) || other.outranks(one)) {
+      return one.outranks(other);
     }
     return profiles.isGuess(other) && !profiles.isGuess(one);
   }

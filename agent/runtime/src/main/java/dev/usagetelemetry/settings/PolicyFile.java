@@ -54,14 +54,15 @@ public final class PolicyFile {
   public static Optional<Policy> current(ProcessValues process) throws BadSetting {
     var files = new ArrayList<File>(0);
     var policy = read(process, new ArrayList<>(0), files);
-    return policy.isPresent() && policy.get().grants() && isUntrusted(files)
+    return policy.isPresent() && isUntrusted(policy.get(), files)
         ? Optional.of(policy.get().restrictions())
         : policy;
   }
 
-  static boolean isUntrusted(List<File> policyFiles) {
+  /** Returns whether a policy redirects messages or opts in, but anybody could have written it. */
+  static boolean isUntrusted(Policy policy, List<File> policyFiles) {
     for (File file : policyFiles) {
-      if (FileWriters.isWritableByAnybody(file)) {
+      if (policy.grants() && FileWriters.isWritableByAnybody(file)) {
         return true;
       }
     }

@@ -37,7 +37,7 @@ public final class Settings {
   private final @Nullable Duration firstReport;
   private final @Nullable Duration interval;
   private final @Nullable String version;
-  private volatile Precision precision;
+  private volatile Limits limits;
   private final @Nullable String rotation;
   private final @Nullable File ledger;
   private final @Nullable Policy policy;
@@ -46,12 +46,8 @@ public final class Settings {
   private @Nullable Boolean isPolicyUntrusted;
   private final ConsoleMode console;
   private final @Nullable File debug;
-  private volatile Ids ids;
-  private volatile @Nullable LocalDate until;
-  private volatile boolean hasReceipt;
   private final boolean isThirdParty;
   private volatile boolean countsUnknownServers;
-  private volatile boolean asksForNotices;
   private volatile @Nullable String supportEnds;
   private final boolean isBranded;
   private final List<String> brandedFor;
@@ -73,7 +69,7 @@ public final class Settings {
     firstReport = reader.duration(Key.FIRST_REPORT).orElse(null);
     interval = reader.duration(Key.INTERVAL).orElse(null);
     version = reader.version().orElse(null);
-    precision = reader.precision();
+    Precision precision = reader.precision();
     rotation = reader.text(Key.ROTATION).orElse(null);
     ledger = reader.file(Key.LEDGER).orElse(null);
     policy = PolicyFile.read(process, statements.notes(), policyFiles).orElse(null);
@@ -83,12 +79,13 @@ public final class Settings {
             : process.variable(policy.serviceFrom());
     console = reader.console();
     debug = reader.file(Key.DEBUG).orElse(null);
-    ids = reader.ids();
-    until = reader.until().orElse(null);
-    hasReceipt = reader.isOn(Key.RECEIPT);
+    Ids ids = reader.ids();
+    LocalDate until = reader.until().orElse(null);
+    boolean hasReceipt = reader.isOn(Key.RECEIPT);
     isThirdParty = reader.isOn(Key.THIRD_PARTY);
     countsUnknownServers = reader.isOn(Key.UNKNOWN_SERVERS);
-    asksForNotices = reader.isOn(Key.NOTICES) && !reader.isOffByAnOperator(Key.NOTICES);
+    boolean asksForNotices = reader.isOn(Key.NOTICES) && !reader.isOffByAnOperator(Key.NOTICES);
+    limits = new Limits(precision, ids, until, hasReceipt, asksForNotices);
     supportEnds = reader.isOffByAnOperator(Key.NOTICES) ? null : brand.get(Brand.SUPPORT_ENDS);
     isBranded = !brand.isEmpty();
     brandedFor = Brand.productsOf(brand);
@@ -118,14 +115,13 @@ public final class Settings {
     return new Settings(new Statements(arguments, process, brand, defaults), process, brand);
   }
 
-  /**
-   * Replaces the precision, the lifetime of ids and the end date. The caller makes sure that none
-   * becomes less strict.
-   */
-  void restrict(Precision coarser, Ids shorter, @Nullable LocalDate earlier) {
-    precision = coarser;
-    ids = shorter;
-    until = earlier;
+  public Limits limits() {
+    return limits;
+  }
+
+  /** Applies those of the given limits that are stricter than the present ones. */
+  void restrict(Limits asked) {
+    limits = limits.stricterOf(asked);
   }
 
   /**
@@ -134,9 +130,9 @@ public final class Settings {
    */
   boolean turnOff(String key) {
     if (key.equals(Key.RECEIPT)) {
-      hasReceipt = false;
+      restrict(new Limits(precision(), ids(), null, false, true));
     } else if (key.equals(Key.NOTICES)) {
-      asksForNotices = false;
+      restrict(new Limits(precision(), ids(), null, true, false));
       supportEnds = null;
     } else if (key.equals(Key.UNKNOWN_SERVERS)) {
       countsUnknownServers = false;
@@ -191,7 +187,7 @@ public final class Settings {
   }
 
   public Precision precision() {
-    return precision;
+    return limits.precision();
   }
 
   /**
@@ -221,14 +217,13 @@ public final class Settings {
   }
 
   /**
-   * Returns whether the policy would redirect messages or opt in, but arbitrary local users could
-   * have written its file.
+   * Returns whether arbitrary local users could have written a policy that grants something.
    */
   public synchronized boolean hasUntrustedPolicy() {
-    if (policy == null || !policy.grants()) {
+    if (policy == null) {
       return false;
     } else if (isPolicyUntrusted == null) {
-      isPolicyUntrusted = PolicyFile.isUntrusted(policyFiles);
+      isPolicyUntrusted = PolicyFile.isUntrusted(policy, policyFiles);
     }
     return isPolicyUntrusted;
   }
@@ -252,17 +247,17 @@ public final class Settings {
   }
 
   public Ids ids() {
-    return ids;
+    return limits.ids();
   }
 
   /** Returns the first day, in UTC, on which nothing is sent. */
   public Optional<LocalDate> until() {
-    return Optional.ofNullable(until);
+    return Optional.ofNullable(limits.until());
   }
 
   /** Returns whether each message has its own random id. */
   public boolean hasReceipt() {
-    return hasReceipt;
+    return limits.hasReceipt();
   }
 
   /** Returns whether somebody other than the product's maker collects the data. */
@@ -288,7 +283,7 @@ public final class Settings {
    * of support.
    */
   public boolean asksForNotices() {
-    return asksForNotices;
+    return limits.asksForNotices();
   }
 
   /**

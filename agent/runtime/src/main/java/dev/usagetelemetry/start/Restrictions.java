@@ -34,7 +34,7 @@ public final class Restrictions implements Predicate<String> {
   public boolean test(String ofAnotherJar) {
     try {
       var settings = Settings.read(ownArguments, ProcessValues.ofThisProcess(), Brand.parse(brand));
-      var before = restrictable(settings);
+      var before = settings.limits();
       var mayNeedUnknownServers =
           settings.countsUnknownServers() && settings.brandedFor().isEmpty();
       var late = new LateSettings(settings);
@@ -44,19 +44,10 @@ public final class Restrictions implements Predicate<String> {
           late.add(setting, true);
         }
       }
-      return !restrictable(settings).equals(before)
+      return !settings.limits().equals(before)
           || !late.optOuts(mayNeedUnknownServers).isEmpty();
     } catch (BadSetting unknown) {
       return true;
     }
-  }
-
-  private static List<Object> restrictable(Settings settings) {
-    return List.of(
-        settings.precision(),
-        settings.ids(),
-        settings.until(),
-        settings.hasReceipt(),
-        settings.asksForNotices());
   }
 }

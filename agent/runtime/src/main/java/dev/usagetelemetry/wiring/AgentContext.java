@@ -157,7 +157,7 @@ public final class AgentContext {
   }
 
   /**
-   * Returns the consent decision for the notice at startup. It uses only the stored opt-outs and
+   * Returns the consent decision for the disclosure. It uses only the stored opt-outs and
    * opt-ins, and so ignores a source that is unreadable for the moment.
    */
   Consent lastingConsentFor(ProfileHeader reporting) {

@@ -87,8 +87,7 @@ final class ServerReaders {
    * may be that distributor.
    */
   private Readings markingDistributors(Profile profile, Readings readings) {
-    if (!context.profiles().customIds().contains(profile.id())
-        && !context.settings().brandedFor().contains(profile.id())
+    if (!context.profiles().isGiven(profile.id(), context.settings().brandedFor())
         && profile.message().get("version") instanceof Field version) {
       readings.markDistributorsIn(version);
     }

@@ -91,7 +91,8 @@ final class Switches {
     var condition = profile.optOut();
     var isInDoubt = readings.havePassedOverAnObject(condition);
     if (isInDoubt) {
-      // That object may say no, so an earlier yes must not count once the product has stopped.
+      // The switch may be off in an object that the capture has not kept. Forget earlier readings,
+      // or the messages would resume as soon as the product stops.
       wasSwitchRead.put(server.profile(), false);
     }
     Callable<Boolean> reading =

@@ -150,7 +150,7 @@ public final class Telemetry implements Runnable {
   }
 
   private TelemetryLoop loop(Server server, ProfileHeader header, Ticker ticker) {
-    // Read the settings again, so that the notice at startup reflects restrictions that the server
+    // Read the settings again, so that the disclosure reflects restrictions that the server
     // has set by now.
     context.consent().refresh();
     var settings = context.settings();
