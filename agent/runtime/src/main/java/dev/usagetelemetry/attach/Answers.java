@@ -9,7 +9,7 @@ import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.MessageAssembler.Occasion;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.wiring.AgentContext;
-import dev.usagetelemetry.wiring.InstrumentedClasses;
+import dev.usagetelemetry.wiring.AllLoadedClasses;
 import dev.usagetelemetry.wiring.ServerMessageSender;
 import dev.usagetelemetry.wiring.Telemetry;
 import dev.usagetelemetry.wiring.TelemetryStatus;
@@ -257,7 +257,7 @@ public final class Answers {
 
   private void hooks(String key, Server server, Profile profile, JsonGenerator answer) {
     var hooks = new TreeMap<String, String>();
-    var loaded = new InstrumentedClasses(context.instrumentation()).loaded();
+    var loaded = new AllLoadedClasses(context.instrumentation()).loaded();
     var overloads = new Overloads(List.of(loaded));
     for (var hook : profile.hooks()) {
       var hint = server.hasCaptured(hook) ? "" : overloads.describeOthers(hook);

@@ -1,6 +1,6 @@
 package dev.usagetelemetry.attach;
 
-import dev.usagetelemetry.wiring.InstrumentedClasses;
+import dev.usagetelemetry.wiring.AllLoadedClasses;
 import dev.usagetelemetry.wiring.TelemetryStatus;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
@@ -27,7 +27,7 @@ final class Cost {
       JsonGenerator answer, Instrumentation instrumentation, @Nullable TelemetryStatus status) {
     var ours = Cost.class.getClassLoader();
     var classes =
-        Stream.of(new InstrumentedClasses(instrumentation).loaded())
+        Stream.of(new AllLoadedClasses(instrumentation).loaded())
             .filter(loaded -> loaded.getClassLoader() == ours)
             .count();
     answer.writeNumberProperty("classes", classes);

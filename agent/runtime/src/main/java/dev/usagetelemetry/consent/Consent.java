@@ -213,7 +213,7 @@ public sealed interface Consent {
 
     @Override
     public Optional<LogText> heldBack() {
-      return by.origin().kind() == Origin.Kind.UNREADABLE_PRODUCT_SETTING
+      return by.origin().kind() == Origin.Kind.UNREADABLE_SOURCE
           ? Optional.of(LogLine.HELD_BACK.with(by.source()))
           : Optional.empty();
     }

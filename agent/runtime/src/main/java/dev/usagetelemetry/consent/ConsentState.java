@@ -11,12 +11,12 @@ import dev.usagetelemetry.settings.LateStatements;
 import dev.usagetelemetry.settings.MisplacedSettings;
 import dev.usagetelemetry.settings.Origin;
 import dev.usagetelemetry.settings.PolicyFile;
+import dev.usagetelemetry.settings.PreviewMark;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import dev.usagetelemetry.settings.Statement;
 import dev.usagetelemetry.settings.Statement.Authority;
 import dev.usagetelemetry.settings.Statements;
-import dev.usagetelemetry.settings.TrialMark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ public final class ConsentState {
     this.products = products;
     this.scope = new OptOutScope(products, settings.brandedFor());
     this.statements = settings.statements().all();
-    statements.addAll(TrialMark.ofThisProcess());
+    statements.addAll(PreviewMark.ofThisProcess());
   }
 
   public synchronized boolean requiresOptIn() {
@@ -103,7 +103,7 @@ public final class ConsentState {
       }
     } catch (BadSetting unusable) {
       var what = "the policy (" + unusable.messageWithoutPath() + ")";
-      var origin = Origin.named(Origin.Kind.UNREADABLE_PRODUCT_SETTING, what);
+      var origin = Origin.named(Origin.Kind.UNREADABLE_SOURCE, what);
       unreadablePolicy = new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY);
     }
   }

@@ -103,7 +103,7 @@ final class ProductOptOuts {
   private List<Statement> unreadable(String what, ReadingFailed why) {
     var kind =
         activity() == Activity.RUNNING
-            ? Origin.Kind.UNREADABLE_PRODUCT_SETTING
+            ? Origin.Kind.UNREADABLE_SOURCE
             : Origin.Kind.UNREADY_PRODUCT_SETTING;
     return List.of(optOut(kind, what + " (" + why.describe() + ")"));
   }

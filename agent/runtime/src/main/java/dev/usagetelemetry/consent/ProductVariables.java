@@ -135,8 +135,7 @@ public final class ProductVariables {
     } catch (RuntimeException unreadable) {
       // This opt-out is temporary: the system properties may be readable again for the next
       // message.
-      statements.add(
-          optOut(Origin.named(Origin.Kind.UNREADABLE_PRODUCT_SETTING, "the system properties")));
+      statements.add(optOut(Origin.named(Origin.Kind.UNREADABLE_SOURCE, "the system properties")));
     }
     return statements;
   }

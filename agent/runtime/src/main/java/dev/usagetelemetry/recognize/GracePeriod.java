@@ -59,7 +59,7 @@ enum GracePeriod {
     if (profiles.isGuess(best)) {
       if (isBetterLoaded) {
         return OF_OUTRANKED_GUESS;
-      } else if (best.id().equals(NamedServer.ID) && NamedServer.isTrial(settings)) {
+      } else if (best.id().equals(NamedServer.ID) && NamedServer.isNamedInTrial(settings)) {
         return TRIAL;
       }
       return best.rank() == Rank.UNKNOWN ? USUAL : OF_LIBRARY;

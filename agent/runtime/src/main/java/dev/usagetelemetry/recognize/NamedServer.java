@@ -65,7 +65,7 @@ public final class NamedServer {
    * Returns whether the settings name a server and ask for its first message within a minute, as
    * somebody does who tries the agent. That server then need not wait a minute for a known one.
    */
-  public static boolean isTrial(Settings settings) {
+  public static boolean isNamedInTrial(Settings settings) {
     return settings.product().isPresent()
         && settings.brandedFor().isEmpty()
         && wantsQuickFirstReport(settings);

@@ -33,7 +33,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
      * The bits in Linux's {@code coredump_filter} with which the commands {@code preview} and
      * {@code verify} opt out the processes that they start.
      */
-    TRIAL_MARK("the mark of preview or verify in coredump_filter"),
+    PREVIEW_MARK("the mark of preview or verify in coredump_filter"),
     COMMAND("the command optout"),
     /** The product's own telemetry switch, or a property in the configuration of an application. */
     PRODUCT_SETTING(""),
@@ -41,7 +41,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
      * A product's telemetry switch, an application's configuration, the system properties or the
      * policy could not be read this time.
      */
-    UNREADABLE_PRODUCT_SETTING("the agent cannot read"),
+    UNREADABLE_SOURCE("the agent cannot read"),
     /**
      * An unreadable telemetry switch or configuration of a product that is not running. It holds
      * messages back without a warning of its own.
@@ -80,12 +80,12 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
   boolean namesTheSetting() {
     return kind == Kind.VARIABLE
         || kind == Kind.PROPERTY
-        || kind == Kind.TRIAL_MARK
+        || kind == Kind.PREVIEW_MARK
         || kind == Kind.COMMAND
         || kind == Kind.LATE_SETTING
         || kind == Kind.UNREADABLE_ENVIRONMENT
         || kind == Kind.PRODUCT_SETTING
-        || kind == Kind.UNREADABLE_PRODUCT_SETTING
+        || kind == Kind.UNREADABLE_SOURCE
         || kind == Kind.UNREADY_PRODUCT_SETTING;
   }
 

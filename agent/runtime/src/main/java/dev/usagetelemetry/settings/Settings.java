@@ -216,9 +216,7 @@ public final class Settings {
         : Optional.ofNullable(policy);
   }
 
-  /**
-   * Returns whether arbitrary local users could have written a policy that grants something.
-   */
+  /** Returns whether arbitrary local users could have written a policy that grants something. */
   public synchronized boolean hasUntrustedPolicy() {
     if (policy == null) {
       return false;

@@ -72,7 +72,7 @@ public record Statement(String key, String value, Origin origin, Authority autho
    * assumed because a product's own settings or the system properties are unreadable for now.
    */
   public boolean isLasting() {
-    return origin.kind() != Origin.Kind.UNREADABLE_PRODUCT_SETTING
+    return origin.kind() != Origin.Kind.UNREADABLE_SOURCE
         && origin.kind() != Origin.Kind.UNREADY_PRODUCT_SETTING;
   }
 

@@ -44,8 +44,7 @@ public final class Restrictions implements Predicate<String> {
           late.add(setting, true);
         }
       }
-      return !settings.limits().equals(before)
-          || !late.optOuts(mayNeedUnknownServers).isEmpty();
+      return !settings.limits().equals(before) || !late.optOuts(mayNeedUnknownServers).isEmpty();
     } catch (BadSetting unknown) {
       return true;
     }

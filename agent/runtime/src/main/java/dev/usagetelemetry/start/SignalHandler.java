@@ -14,7 +14,7 @@ import dev.usagetelemetry.recognize.NamedServer;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.recognize.Tools;
 import dev.usagetelemetry.wiring.AgentContext;
-import dev.usagetelemetry.wiring.InstrumentedClasses;
+import dev.usagetelemetry.wiring.AllLoadedClasses;
 import dev.usagetelemetry.wiring.Telemetry;
 import java.io.IOException;
 import java.util.List;
@@ -112,7 +112,7 @@ final class SignalHandler implements SignalReceiver {
     if (context.inheritedStart() != null) {
       return true;
     } else if (settings.product().isPresent()) {
-      return NamedServer.isTrial(settings);
+      return NamedServer.isNamedInTrial(settings);
     } else if (!settings.brandedFor().isEmpty()) {
       return false;
     }
@@ -259,7 +259,7 @@ final class SignalHandler implements SignalReceiver {
   private synchronized Retention createRetention() {
     var known = retention;
     if (known == null) {
-      known = new Retention(new InstrumentedClasses(context.instrumentation()));
+      known = new Retention(new AllLoadedClasses(context.instrumentation()));
       retention = known;
     }
     return known;

@@ -133,7 +133,7 @@ public final class AgentContext {
    */
   public UnfollowedVersions unfollowed() {
     return new UnfollowedVersions(
-        owners(), profiles, servers, new InstrumentedClasses(instrumentation));
+        owners(), profiles, servers, new AllLoadedClasses(instrumentation));
   }
 
   synchronized ConsentState consent() {
@@ -157,8 +157,8 @@ public final class AgentContext {
   }
 
   /**
-   * Returns the consent decision for the disclosure. It uses only the stored opt-outs and
-   * opt-ins, and so ignores a source that is unreadable for the moment.
+   * Returns the consent decision for the disclosure. It uses only the stored opt-outs and opt-ins,
+   * and so ignores a source that is unreadable for the moment.
    */
   Consent lastingConsentFor(ProfileHeader reporting) {
     return consent().decideLasting(reporting, askedFields(reporting));

@@ -135,7 +135,7 @@ public final class ServerMessageSender implements MessageSender {
   @Override
   public Optional<LogText> noteOnVersion(Report report) {
     var settings = context.settings();
-    if (!NamedServer.isTrial(settings)) {
+    if (!NamedServer.isNamedInTrial(settings)) {
       return Optional.empty();
     } else if (header.isPlatform() && !context.profiles().customIds().contains(header.id())) {
       return settings

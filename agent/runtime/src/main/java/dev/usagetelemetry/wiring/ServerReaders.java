@@ -28,12 +28,12 @@ final class ServerReaders {
 
   private final AgentContext context;
   private final Server server;
-  private final InstrumentedClasses classes;
+  private final AllLoadedClasses classes;
 
   ServerReaders(AgentContext context, Server server) {
     this.context = context;
     this.server = server;
-    this.classes = new InstrumentedClasses(context.instrumentation());
+    this.classes = new AllLoadedClasses(context.instrumentation());
   }
 
   MessageAssembler newAssembler(Detail detail) throws IOException {

@@ -197,7 +197,7 @@ public final class Telemetry implements Runnable {
         new ServerLog(
             loader == null ? ClassLoader.getSystemClassLoader() : loader,
             order.isEmpty() ? LogRoute.all() : order,
-            new InstrumentedClasses(context.instrumentation()),
+            new AllLoadedClasses(context.instrumentation()),
             context.swallowed());
     return new TelemetryLog(
         new BriefThreadLog(serverLog),
@@ -230,8 +230,7 @@ public final class Telemetry implements Runnable {
     }
     listeners.add(known);
     if (ModuleLayer.boot().findModule("java.management").isPresent()) {
-      known.exposeOverJmx(
-          new MBeanRegistration(new InstrumentedClasses(context.instrumentation())));
+      known.exposeOverJmx(new MBeanRegistration(new AllLoadedClasses(context.instrumentation())));
     }
     return listeners;
   }

@@ -3,7 +3,7 @@ package dev.usagetelemetry.expression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.CopyingLoader;
-import dev.usagetelemetry.wiring.InstrumentedClasses;
+import dev.usagetelemetry.wiring.AllLoadedClasses;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +63,6 @@ class LoadedClassesTest {
   }
 
   private static LoadedClasses ofThisJvm() {
-    return new LoadedClasses(new InstrumentedClasses(ByteBuddyAgent.install()));
+    return new LoadedClasses(new AllLoadedClasses(ByteBuddyAgent.install()));
   }
 }

@@ -3,7 +3,7 @@ package dev.usagetelemetry.logging;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.JvmClasses;
-import dev.usagetelemetry.wiring.InstrumentedClasses;
+import dev.usagetelemetry.wiring.AllLoadedClasses;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -25,7 +25,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 final class LoggingFramework implements AutoCloseable {
 
   /** The classes of this JVM, as the agent sees them. */
-  static final JvmClasses LOADED = new InstrumentedClasses(ByteBuddyAgent.install());
+  static final JvmClasses LOADED = new AllLoadedClasses(ByteBuddyAgent.install());
 
   private static final Map<String, String> JARS =
       Map.of(

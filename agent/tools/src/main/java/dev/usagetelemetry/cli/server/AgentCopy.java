@@ -2,7 +2,7 @@ package dev.usagetelemetry.cli.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.usagetelemetry.settings.TrialMark;
+import dev.usagetelemetry.settings.PreviewMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ enum AgentCopy {
       for (var entry : Collections.list(jar.entries())) {
         if (entry.getName().matches("agent/.*(start|settings)\\.pack")) {
           try (var in = jar.getInputStream(entry)) {
-            if (new String(in.readAllBytes(), ISO_8859_1).contains(TrialMark.OWN_FILTER)) {
+            if (new String(in.readAllBytes(), ISO_8859_1).contains(PreviewMark.OWN_FILTER)) {
               return KNOWS_THE_MARK;
             }
           }

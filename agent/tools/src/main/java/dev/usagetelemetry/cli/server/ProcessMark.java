@@ -1,6 +1,6 @@
 package dev.usagetelemetry.cli.server;
 
-import dev.usagetelemetry.settings.TrialMark;
+import dev.usagetelemetry.settings.PreviewMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.UUID;
  * Sets a special value in Linux's {@code /proc/self/coredump_filter}, which all started processes
  * inherit, even with a cleared environment or as another user.
  *
- * <p>An agent takes that value as an opt-out ({@link TrialMark}), and we use it to find a server
+ * <p>An agent takes that value as an opt-out ({@link PreviewMark}), and we use it to find a server
  * that has become a daemon (decision 0028). An environment variable also identifies the processes,
  * for other systems and for scripts that set the filter themselves.
  */
@@ -51,7 +51,7 @@ final class ProcessMark implements AutoCloseable {
    */
   private static final int RUN_NUMBER_BITS = 0x32;
 
-  private static final int SHARED = TrialMark.SET;
+  private static final int SHARED = PreviewMark.SET;
 
   /**
    * The value of the environment variable that identifies the processes we start. All three runs of
@@ -94,7 +94,7 @@ final class ProcessMark implements AutoCloseable {
     var filters = new ArrayList<Integer>();
     for (var number = 1; number <= RUN_NUMBER_BITS; number++) {
       if ((number & ~RUN_NUMBER_BITS) == 0) {
-        filters.add(TrialMark.SET | number);
+        filters.add(PreviewMark.SET | number);
       }
     }
     Collections.shuffle(filters);
@@ -112,7 +112,7 @@ final class ProcessMark implements AutoCloseable {
         .text(FILTER)
         .filter(digits -> !digits.isBlank())
         .map(digits -> Integer.parseUnsignedInt(digits.strip(), 16))
-        .map(bits -> bits & (TrialMark.SET | TrialMark.CLEARED | RUN_NUMBER_BITS))
+        .map(bits -> bits & (PreviewMark.SET | PreviewMark.CLEARED | RUN_NUMBER_BITS))
         .equals(Optional.of(filter));
   }
 

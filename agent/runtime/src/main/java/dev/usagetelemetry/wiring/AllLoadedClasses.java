@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * Lists this JVM's loaded classes through {@link Instrumentation}. The null that an exiting JVM may
  * return becomes an empty array.
  */
-public final class InstrumentedClasses implements JvmClasses {
+public final class AllLoadedClasses implements JvmClasses {
 
   private final Instrumentation instrumentation;
 
-  public InstrumentedClasses(Instrumentation instrumentation) {
+  public AllLoadedClasses(Instrumentation instrumentation) {
     this.instrumentation = instrumentation;
   }
 

@@ -15,7 +15,7 @@ import java.util.List;
  * and HotSpot changes neither bit. The bits never change, since one release's commands start the
  * agents of others.
  */
-public final class TrialMark {
+public final class PreviewMark {
 
   /** The file with this process's core dump filter, a hexadecimal bit mask. */
   public static final String OWN_FILTER = "/proc/self/coredump_filter";
@@ -32,7 +32,7 @@ public final class TrialMark {
    */
   public static final int CLEARED = 1;
 
-  private TrialMark() {}
+  private PreviewMark() {}
 
   /**
    * Returns an opt-out if this process's {@code coredump_filter} has the mark of {@code preview} or
@@ -45,7 +45,7 @@ public final class TrialMark {
   static List<Statement> in(File filter) {
     try {
       if ((Integer.parseInt(SystemFile.text(filter).trim(), 16) & (SET | CLEARED)) == SET) {
-        var origin = Origin.of(Origin.Kind.TRIAL_MARK);
+        var origin = Origin.of(Origin.Kind.PREVIEW_MARK);
         return List.of(new Statement(Key.OPTOUT, "true", origin, Authority.OPT_OUT_ONLY));
       }
     } catch (IOException | RuntimeException noFilter) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TrialMarkTest {
+class PreviewMarkTest {
 
   @TempDir Path directory;
 
@@ -35,10 +35,10 @@ class TrialMarkTest {
 
   @Test
   void a_system_without_a_filter_says_nothing() {
-    assertThat(TrialMark.in(directory.resolve("missing").toFile())).isEmpty();
+    assertThat(PreviewMark.in(directory.resolve("missing").toFile())).isEmpty();
   }
 
   private List<Statement> statements(String filter) throws IOException {
-    return TrialMark.in(Files.writeString(directory.resolve("filter"), filter + "\n").toFile());
+    return PreviewMark.in(Files.writeString(directory.resolve("filter"), filter + "\n").toFile());
   }
 }
