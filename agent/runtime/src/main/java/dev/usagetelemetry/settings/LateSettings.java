@@ -1,13 +1,17 @@
 package dev.usagetelemetry.settings;
 
+import static java.util.Comparator.naturalOrder;
+
 import dev.usagetelemetry.entry.Typed;
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.settings.Statement.Authority;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,12 +101,20 @@ public final class LateSettings {
    */
   private boolean restrict(Statement late) throws BadSetting {
     var asked = new SettingsReader(new Statements(late.by(Authority.FULL)));
-    settings.restrict(
-        new Limits(asked.precision(), asked.ids(), asked.until().orElse(null), true, true));
+    var precision = Collections.max(List.of(settings.precision(), asked.precision()));
+    var ids = settings.ids().limitedTo(asked.ids());
+    var until =
+        Stream.concat(settings.until().stream(), asked.until().stream()).min(naturalOrder());
+    settings.restrict(precision, ids, until.orElse(null));
     return late.key().equals(Key.PRIVACY)
-        || (late.key().equals(Key.PRECISION) && settings.precision() == asked.precision())
-        || (late.key().equals(Key.IDS) && settings.ids() == asked.ids())
-        || (late.key().equals(Key.UNTIL) && settings.until().equals(asked.until()));
+        || (late.key().equals(Key.PRECISION) && precision == asked.precision())
+        || (late.key().equals(Key.IDS) && ids == asked.ids())
+        || (late.key().equals(Key.UNTIL) && until.equals(asked.until()));
+  }
+
+  /** Returns whether a setting that came after premain has restricted the messages. */
+  public boolean hasRestricted() {
+    return settings.hasBecomeStricter();
   }
 
   /** Returns a log line for each setting that came after premain and was ignored. */

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public final class Settings {
   private final @Nullable Duration firstReport;
   private final @Nullable Duration interval;
   private final @Nullable String version;
-  private volatile Limits limits;
+  private volatile Precision precision;
   private final @Nullable String rotation;
   private final @Nullable File ledger;
   private final @Nullable Policy policy;
@@ -46,8 +47,12 @@ public final class Settings {
   private @Nullable Boolean isPolicyUntrusted;
   private final ConsoleMode console;
   private final @Nullable File debug;
+  private volatile Ids ids;
+  private volatile @Nullable LocalDate until;
+  private volatile boolean hasReceipt;
   private final boolean isThirdParty;
   private volatile boolean countsUnknownServers;
+  private volatile boolean asksForNotices;
   private volatile @Nullable String supportEnds;
   private final boolean isBranded;
   private final List<String> brandedFor;
@@ -55,6 +60,7 @@ public final class Settings {
   private final List<HeaderField> headers;
   private final @Nullable Duration spread;
   private final Statements statements;
+  private boolean hasBecomeStricter;
 
   private Settings(Statements statements, ProcessValues process, Map<String, String> brand)
       throws BadSetting {
@@ -69,7 +75,7 @@ public final class Settings {
     firstReport = reader.duration(Key.FIRST_REPORT).orElse(null);
     interval = reader.duration(Key.INTERVAL).orElse(null);
     version = reader.version().orElse(null);
-    Precision precision = reader.precision();
+    precision = reader.precision();
     rotation = reader.text(Key.ROTATION).orElse(null);
     ledger = reader.file(Key.LEDGER).orElse(null);
     policy = PolicyFile.read(process, statements.notes(), policyFiles).orElse(null);
@@ -79,13 +85,12 @@ public final class Settings {
             : process.variable(policy.serviceFrom());
     console = reader.console();
     debug = reader.file(Key.DEBUG).orElse(null);
-    Ids ids = reader.ids();
-    LocalDate until = reader.until().orElse(null);
-    boolean hasReceipt = reader.isOn(Key.RECEIPT);
+    ids = reader.ids();
+    until = reader.until().orElse(null);
+    hasReceipt = reader.isOn(Key.RECEIPT);
     isThirdParty = reader.isOn(Key.THIRD_PARTY);
     countsUnknownServers = reader.isOn(Key.UNKNOWN_SERVERS);
-    boolean asksForNotices = reader.isOn(Key.NOTICES) && !reader.isOffByAnOperator(Key.NOTICES);
-    limits = new Limits(precision, ids, until, hasReceipt, asksForNotices);
+    asksForNotices = reader.isOn(Key.NOTICES) && !reader.isOffByAnOperator(Key.NOTICES);
     supportEnds = reader.isOffByAnOperator(Key.NOTICES) ? null : brand.get(Brand.SUPPORT_ENDS);
     isBranded = !brand.isEmpty();
     brandedFor = Brand.productsOf(brand);
@@ -115,13 +120,19 @@ public final class Settings {
     return new Settings(new Statements(arguments, process, brand, defaults), process, brand);
   }
 
-  public Limits limits() {
-    return limits;
+  /**
+   * Replaces the precision, the lifetime of ids and the end date. The caller makes sure that none
+   * becomes less strict.
+   */
+  void restrict(Precision coarser, Ids shorter, @Nullable LocalDate earlier) {
+    hasBecomeStricter |= coarser != precision || shorter != ids || !Objects.equals(earlier, until);
+    precision = coarser;
+    ids = shorter;
+    until = earlier;
   }
 
-  /** Applies those of the given limits that are stricter than the present ones. */
-  void restrict(Limits asked) {
-    limits = limits.stricterOf(asked);
+  boolean hasBecomeStricter() {
+    return hasBecomeStricter;
   }
 
   /**
@@ -130,9 +141,11 @@ public final class Settings {
    */
   boolean turnOff(String key) {
     if (key.equals(Key.RECEIPT)) {
-      restrict(new Limits(precision(), ids(), null, false, true));
+      hasBecomeStricter |= hasReceipt;
+      hasReceipt = false;
     } else if (key.equals(Key.NOTICES)) {
-      restrict(new Limits(precision(), ids(), null, true, false));
+      hasBecomeStricter |= asksForNotices;
+      asksForNotices = false;
       supportEnds = null;
     } else if (key.equals(Key.UNKNOWN_SERVERS)) {
       countsUnknownServers = false;
@@ -187,7 +200,7 @@ public final class Settings {
   }
 
   public Precision precision() {
-    return limits.precision();
+    return precision;
   }
 
   /**
@@ -216,7 +229,10 @@ public final class Settings {
         : Optional.ofNullable(policy);
   }
 
-  /** Returns whether arbitrary local users could have written a policy that grants something. */
+  /**
+   * Returns whether the policy would redirect messages or opt in, but arbitrary local users could
+   * have written its file.
+   */
   public synchronized boolean hasUntrustedPolicy() {
     if (policy == null) {
       return false;
@@ -245,17 +261,17 @@ public final class Settings {
   }
 
   public Ids ids() {
-    return limits.ids();
+    return ids;
   }
 
   /** Returns the first day, in UTC, on which nothing is sent. */
   public Optional<LocalDate> until() {
-    return Optional.ofNullable(limits.until());
+    return Optional.ofNullable(until);
   }
 
   /** Returns whether each message has its own random id. */
   public boolean hasReceipt() {
-    return limits.hasReceipt();
+    return hasReceipt;
   }
 
   /** Returns whether somebody other than the product's maker collects the data. */
@@ -281,7 +297,7 @@ public final class Settings {
    * of support.
    */
   public boolean asksForNotices() {
-    return limits.asksForNotices();
+    return asksForNotices;
   }
 
   /**

@@ -34,7 +34,6 @@ public final class Restrictions implements Predicate<String> {
   public boolean test(String ofAnotherJar) {
     try {
       var settings = Settings.read(ownArguments, ProcessValues.ofThisProcess(), Brand.parse(brand));
-      var before = settings.limits();
       var mayNeedUnknownServers =
           settings.countsUnknownServers() && settings.brandedFor().isEmpty();
       var late = new LateSettings(settings);
@@ -44,7 +43,7 @@ public final class Restrictions implements Predicate<String> {
           late.add(setting, true);
         }
       }
-      return !settings.limits().equals(before) || !late.optOuts(mayNeedUnknownServers).isEmpty();
+      return late.hasRestricted() || !late.optOuts(mayNeedUnknownServers).isEmpty();
     } catch (BadSetting unknown) {
       return true;
     }
