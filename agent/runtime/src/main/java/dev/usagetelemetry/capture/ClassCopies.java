@@ -1,9 +1,11 @@
 package dev.usagetelemetry.capture;
 
+import java.lang.ref.WeakReference;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the classes of an application that is deployed again. Keeps no class loader alive, and
@@ -14,9 +16,12 @@ final class ClassCopies {
   private final Map<Class<?>, Boolean> classes = new WeakHashMap<>(2);
   private final Set<String> names = new HashSet<>(2);
 
+  /** Spares a hot hook the lookup in the map. */
+  private WeakReference<@Nullable Class<?>> last = new WeakReference<>(null);
+
   /** Adds a class, and returns whether its name is known but its class loader is new. */
   boolean addIsNewCopy(Class<?> type) {
-    if (classes.containsKey(type)) {
+    if (last.get() == type || classes.containsKey(type)) {
       return false;
     }
     var isNewCopy = !names.add(type.getName());
@@ -24,6 +29,7 @@ final class ClassCopies {
       isNewCopy &= known.getClassLoader() != type.getClassLoader();
     }
     classes.put(type, true);
+    last = new WeakReference<>(type);
     return isNewCopy;
   }
 }
