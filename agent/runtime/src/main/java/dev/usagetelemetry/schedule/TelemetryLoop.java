@@ -320,8 +320,10 @@ public final class TelemetryLoop implements Runnable {
   private boolean awaitConfiguration(Phase now) throws IOException {
     isMessageDelayed = false;
     while (sender.awaitsConfiguration()) {
+      if (!isMessageDelayed) {
+        logOnce(LogLine.AWAITING_CONFIGURATION.with());
+      }
       isMessageDelayed = true;
-      logOnce(LogLine.AWAITING_CONFIGURATION.with());
       if (!waitUntil(ticker.nanos() + Duration.ofSeconds(1).toNanos(), now)) {
         return false;
       }

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TelemetryLoopTest {
 
@@ -229,8 +230,10 @@ class TelemetryLoopTest {
     assertThat(sent).containsExactly(configuredAt, HOUR.plusDays(1));
   }
 
-  @Test
-  void says_once_that_a_message_waits_for_a_configuration() {
+  @ParameterizedTest
+  @EnumSource(names = {"LOG", "CONSOLE_OR_NULL_DEVICE"})
+  void says_once_that_a_message_waits_for_a_configuration(Reach reach) {
+    logReach = reach;
     configuredAt = HOUR.plusSeconds(30);
     run(HOUR.plusSeconds(20));
 
