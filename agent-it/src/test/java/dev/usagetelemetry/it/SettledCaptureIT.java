@@ -61,14 +61,15 @@ class SettledCaptureIT {
     }
   }
 
-  @Test
-  void settings_that_a_first_capture_passes_over_at_a_restart_hold_back_the_messages()
+  @ParameterizedTest
+  @ValueSource(strings = {"stop start off", "start off"})
+  void settings_that_a_first_capture_passes_over_at_a_restart_hold_back_the_messages(String restart)
       throws Exception {
     try (var arcade = start("\"keep\": \"first\"")) {
       arcade.say("open on start on");
       vendor.awaitAny();
 
-      arcade.say("stop start off");
+      arcade.say(restart);
 
       arcade.awaitOnConsole("or a further object");
       arcade.awaitOnConsole(HELD_BACK);

@@ -48,7 +48,7 @@ public final class ServerRun {
    */
   public synchronized boolean start(long now, long since) {
     var before = state;
-    mayHaveRestarted |= before != State.NEW;
+    mayHaveRestarted |= isPaused();
     if (before == State.RUNNING || before == State.ENDED) {
       return false;
     } else if (!hasEverStarted) {
@@ -67,6 +67,13 @@ public final class ServerRun {
       known.started(before != State.NEW);
     }
     return before != State.IDLE;
+  }
+
+  /**
+   * Records that a capture that means {@code started} has fired again, maybe after an unseen stop.
+   */
+  public synchronized void recordRepeatedStart() {
+    mayHaveRestarted = true;
   }
 
   /**
@@ -151,7 +158,7 @@ public final class ServerRun {
     return now != State.NEW && now != State.RUNNING;
   }
 
-  /** Returns whether a start has followed a stop or another start, whose stop no hook may see. */
+  /** Returns whether a start has followed a stop, or has been repeated. */
   boolean mayHaveRestarted() {
     return mayHaveRestarted;
   }

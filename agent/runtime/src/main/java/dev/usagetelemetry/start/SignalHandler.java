@@ -220,6 +220,9 @@ final class SignalHandler implements SignalReceiver {
       if (!server.hasEverStarted()) {
         server.recordStarters(new Throwable().getStackTrace());
       }
+      if (!isFirst) {
+        server.captured().run().recordRepeatedStart();
+      }
       var isNew = server.started();
       // A hook on a method of the server's loop tells the agent's thread nothing new.
       if (isNew || hook.effect() == Hook.Effect.KEEP_ALL) {

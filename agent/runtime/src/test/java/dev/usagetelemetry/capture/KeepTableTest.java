@@ -16,10 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * What each value of {@code keep} reads after a row of events. A small letter is a captured object,
  * and a minus removes it from a set. {@code +A} and {@code -A} start and stop one of several
- * servers. A {@code port} opens, and is {@code noticed} later. At a {@code reload}, a short
- * profile's product starts again behind its platform. A digit is the war that has the object's
- * class, {@code war2} moves the hook to a second war, and the kept object can be {@code gone}.
- * "Doubt" means that an opt-out cannot rely on the capture.
+ * servers, and {@code again} is a second call of the same start hook. A {@code port} opens, and is
+ * {@code noticed} later. At a {@code reload}, a short profile's product starts again behind its
+ * platform. A digit is the war that has the object's class, {@code war2} moves the hook to a second
+ * war, and the kept object can be {@code gone}. "Doubt" means that an opt-out cannot rely on the
+ * capture.
  */
 class KeepTableTest {
 
@@ -72,8 +73,9 @@ class KeepTableTest {
           a start stop start b stop,        a in doubt
           a start stop start b stop c start, c
           a start stop start b gone c,      c in doubt
-          a start start,                    a
-          a start b start,                  a in doubt
+          a start again,                    a
+          a start b again,                  a in doubt
+          a start b start,                  a
           a +A b +B,                        a in doubt
           a +A b +B -A c,                   c in doubt
           a1 start b1,                      a1
@@ -182,6 +184,10 @@ class KeepTableTest {
     var now = nextTick();
     switch (event) {
       case "start" -> run.start(now, now);
+      case "again" -> {
+        run.recordRepeatedStart();
+        run.start(now, now);
+      }
       case "stop" -> run.stop(null);
       case "shutdown" -> run.end();
       case "port" -> portOpenedAt = now;
@@ -191,6 +197,9 @@ class KeepTableTest {
         run.start(now, now);
       }
       case "+A", "+B" -> {
+        if (run.hasEverStarted()) {
+          run.recordRepeatedStart();
+        }
         captured.keep(hooks.get(0), getClass(), named(event.substring(1)));
         run.start(now, now);
       }
