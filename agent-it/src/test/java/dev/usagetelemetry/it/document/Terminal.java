@@ -25,7 +25,7 @@ public final class Terminal implements AutoCloseable {
   public static final String RECEIVER = "agent.jar receive";
 
   /** The part of a command that starts H2 with the agent. */
-  public static final String H2 = "agent.jar -Dh2.";
+  public static final String H2 = "agent.jar \"-Dh2.";
 
   private static final String END_OF_A_MESSAGE = "\n}\n";
 
