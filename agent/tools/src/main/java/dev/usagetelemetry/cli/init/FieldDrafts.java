@@ -62,7 +62,11 @@ final class FieldDrafts {
     var type = members.unwrapped(member.type()).name();
     var words = wordsOf(member);
     var key = source.keyOf(member);
-    var isProperty = source.kind() == Kind.SETTINGS || member.name().matches("(is|has|get)[A-Z].*");
+    // The size() of a settings class is the number of its options.
+    var isProperty =
+        source.kind() == Kind.SETTINGS
+            ? !member.name().equals("size")
+            : member.name().matches("(is|has|get)[A-Z].*");
     var constants = classes.find(type).map(ClassShape::constants).orElse(List.of());
     var value = "\"" + source.pathOf(member) + "\"";
     if (member.isGetter() && !isProperty) {
@@ -88,10 +92,12 @@ final class FieldDrafts {
 
   private Optional<DraftedField> count(ValueSource source, Member member) {
     var type = member.type();
-    // The getters of objects other than the server often compute a collection anew at each call.
+    // A collection of settings holds options, and not things that exist. The getters of a server's
+    // parts often compute a collection anew at each call.
     if (!members.isCollectionOfObjects(type)
-        || type.name().equals("java.util.Properties")
-        || (member.isGetter() && source.kind() != Kind.SERVER)) {
+        || source.kind() == Kind.SETTINGS
+        || ValueSources.isNamedLikeSettings(type.name())
+        || (member.isGetter() && source.kind() == Kind.PART)) {
       return Optional.empty();
     }
     var key = source.keyOf(member);

@@ -21,10 +21,10 @@ public final class ProfileDraft {
 
   private static final String TEMPLATE =
       """
-      // A draft from the class files. Correct the name, delete the fields that you do not need,
-      // and describe the others in "about". "members CLASS --classpath JARS" lists more values.
-      // The fields are guesses, since a file may override the object that they read:
-      // change each setting in your server, and run "preview" again.
+      // This draft is only a skeleton. Correct the name, and add the values that you want to
+      // learn: "members CLASS --classpath JARS" lists them. Describe each field in "about".
+      // The drafted fields are guesses, since a file may override the object that they read:
+      // change each setting in your server, run "preview" again, and delete what does not follow.
       {
         "id": "%s",
         "product": "%s",

@@ -1,13 +1,15 @@
 package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.JavaType;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An object from which the drafted profile may read values.
  *
- * @param path the expression that gives the object, such as {@code server.getConfig()}
- * @param name the name of the capture, field or property that holds the object
+ * @param path the expression that gives the object, such as {@code server.config}
+ * @param name the name of the capture or the field that holds the object
  */
 record ValueSource(Kind kind, String path, String name, List<Member> members) {
 
@@ -20,7 +22,21 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
   }
 
   /** A field, or a method without parameters and side effects. */
-  record Member(String name, boolean isGetter, JavaType type) {}
+  record Member(String name, boolean isGetter, JavaType type) {
+    String property() {
+      return ProfileNames.property(name);
+    }
+  }
+
+  /**
+   * Returns the fields. Those with a getter come first, since the others may hold mere defaults.
+   */
+  Stream<Member> fields() {
+    var properties = members.stream().filter(Member::isGetter).map(Member::property).toList();
+    return members.stream()
+        .filter(member -> !member.isGetter())
+        .sorted(Comparator.comparing(field -> !properties.contains(field.property())));
+  }
 
   String pathOf(Member member) {
     return path + "." + member.name() + (member.isGetter() ? "()" : "");
@@ -31,7 +47,7 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
    * alone would say too little, as in {@code poolMaxSize} and {@code cacheEnabled}.
    */
   String keyOf(Member member) {
-    var own = ProfileNames.property(member.name());
+    var own = member.property();
     var isVague =
         (kind == Kind.PART && path.contains("."))
             || (kind != Kind.SERVER && own.matches("enabled?|type|mode|size|max|min|limit|count"));

@@ -16,13 +16,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the objects that a captured object leads to, such as a server's configuration. */
+/**
+ * Finds the objects in the fields of a captured object, such as a server's configuration. It
+ * follows no getter, since a getter may build a new object that says nothing about the server.
+ */
 final class ValueSources {
 
   /** Matches the words with which the names of configuration classes end. */
   static final String SETTINGS = "Config(uration)?|Conf|Settings?|Options|Properties";
 
-  /** The number of references to follow. It takes two if a service hands out the configuration. */
+  /** The number of fields to follow. It takes two if a service holds the configuration. */
   private static final int MAX_DEPTH = 2;
 
   private final ClassFiles classes;
@@ -52,8 +55,7 @@ final class ValueSources {
     for (var depth = 0; depth < MAX_DEPTH; depth++) {
       var level = List.copyOf(found.subList(from, found.size()));
       from = found.size();
-      level.forEach(
-          outer -> outer.members().forEach(it -> follow(outer, it).ifPresent(found::add)));
+      level.forEach(outer -> outer.fields().forEach(it -> follow(outer, it).ifPresent(found::add)));
     }
     found.sort(Comparator.comparing(ValueSource::kind));
     return found;
@@ -69,7 +71,7 @@ final class ValueSources {
       return Optional.empty();
     }
     var kind = isSettings ? Kind.SETTINGS : Kind.PART;
-    var name = ProfileNames.property(member.name());
+    var name = member.property();
     return classes
         .find(type)
         .filter(shape -> shape.constants().isEmpty())

@@ -41,7 +41,10 @@ final class ValuesDraft {
   /** Adds the values of the object that is captured as {@code server}: a handful, or nearly all. */
   void addServer(ClassShape server, boolean takesHandful) {
     var found = new ArrayList<DraftedField>();
-    var kind = ValueSources.isNamedLikeSettings(server.name()) ? Kind.SETTINGS : Kind.SERVER;
+    var isSettings =
+        ValueSources.isNamedLikeSettings(server.name())
+            || server.isAnnotated(".*\\.ConfigurationProperties");
+    var kind = isSettings ? Kind.SETTINGS : Kind.SERVER;
     var byKind =
         sources.from(kind, "server", server).stream()
             .collect(Collectors.partitioningBy(source -> source.kind() == Kind.PART));

@@ -4,13 +4,10 @@ package dev.usagetelemetry.cli.init;
 @SuppressWarnings({"unused", "UnusedVariable"})
 final class Harbor {
 
-  private final ConfigurationService configService = () -> new DockSettings(true, 4, 8080, 1234);
+  private final ConfigurationService configService =
+      new ConfigurationService(new DockSettings(true, 4, 8080, 1234));
 
-  interface ConfigurationService extends Parts {}
-
-  interface Parts {
-    DockSettings docks();
-  }
+  record ConfigurationService(DockSettings docks) {}
 
   record DockSettings(boolean hashingEnabled, int maxShips, int port, int secretNumber) {}
 

@@ -73,17 +73,73 @@ class ProductDraftTest {
   }
 
   @Test
-  void counts_settings_that_exist_many_times_and_does_not_read_the_last_of_them() throws Exception {
+  void neither_counts_nor_reads_settings_that_exist_many_times() throws Exception {
     var settings =
         """
         package com.acme.app;
-        record ShopConfig(java.util.List<QueueConfig> queues) {}
+        record ShopConfig(boolean tls, java.util.List<QueueConfig> queues) {}
         record QueueConfig(int maxLength) {}
         """;
 
     assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings))
-        .contains("\"count\": \"shopConfig.queues\"")
-        .doesNotContain("maxLength");
+        .contains("shopConfig.tls()")
+        .doesNotContain("queues", "maxLength");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop.Engine", "shop.ShopConfig", "shop.Tuning"})
+  void does_not_count_options(String named) throws Exception {
+    var source =
+        """
+        package shop;
+        class Engine { ShopConfig config; ExtraOptions extras; void start() {} }
+        class ExtraOptions extends java.util.HashMap<String, String> {}
+        class ShopConfig {
+          boolean tls;
+          java.util.Map<String, String> stream;
+          public int size() { return stream.size(); }
+        }
+        @interface ConfigurationProperties {}
+        @ConfigurationProperties class Tuning { boolean tls; String[] hosts; }
+        """;
+
+    assertThat(draft(named, source)).contains(".tls\"").doesNotContain("\"count\"", "size()");
+  }
+
+  @Test
+  void follows_no_getter_into_another_object() throws Exception {
+    var source =
+        """
+        package shop;
+        class Engine {
+          boolean quiet;
+          void start() {}
+          static Reply reply() { return new Reply(); }
+          static ShopConfig defaults() { return new ShopConfig(); }
+          Reply getNotFound() { return reply(); }
+          ShopConfig getDefaults() { return defaults(); }
+        }
+        class Reply { boolean gzip; }
+        class ShopConfig { boolean tls; }
+        """;
+
+    assertThat(draft("shop.Engine", source)).contains("server.quiet").doesNotContain("gzip", "tls");
+  }
+
+  @Test
+  void of_two_fields_with_settings_it_reads_the_one_that_has_a_getter() throws Exception {
+    var source =
+        """
+        package shop;
+        class Engine {
+          ShopConfig base, config, defaults;
+          void start() {}
+          ShopConfig getConfig() { return config; }
+        }
+        class ShopConfig { boolean tls; }
+        """;
+
+    assertThat(draft("shop.Engine", source)).contains("server.config.tls");
   }
 
   @Test
@@ -232,6 +288,19 @@ class ProductDraftTest {
     "int maxPort, false",
     "int secretSize, false",
     "int adminCountry, false",
+    "int size, true",
+    "java.util.Set<String> jobs, false"
+  })
+  void drafts_only_amounts_as_numbers_of_the_settings(String member, boolean isDrafted)
+      throws Exception {
+    var settings = "package com.acme.app; record ShopConfig(" + member + ") {}";
+
+    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings).contains("shopConfig."))
+        .isEqualTo(isDrafted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "java.util.Set<String> jobs, true",
     "'java.util.Map<String, String> jobs', true",
     "String[] jobs, true",
@@ -239,12 +308,10 @@ class ProductDraftTest {
     "java.util.ServiceLoader<String> jobs, false",
     "byte[] jobs, false"
   })
-  void drafts_only_amounts_and_counts_only_collections(String member, boolean isDrafted)
-      throws Exception {
-    var settings = "package com.acme.app; record ShopConfig(" + member + ") {}";
+  void counts_only_collections(String member, boolean isDrafted) throws Exception {
+    var server = "package shop; record Engine(" + member + ") { void start() {} }";
 
-    assertThat(draft("com.acme.app.Main", SPRING, ON_SPRING, settings).contains("shopConfig."))
-        .isEqualTo(isDrafted);
+    assertThat(draft("shop.Engine", server).contains("server.jobs")).isEqualTo(isDrafted);
   }
 
   @Test
@@ -317,7 +384,7 @@ class ProductDraftTest {
     var jar = Jars.write(folder.resolve("app.jar"), Map.of("META-INF/MANIFEST.MF", entries));
 
     assertThat(CommandRun.of("init", jar).out())
-        .contains("entry of shop.Main.main(..)", "change each setting");
+        .contains("entry of shop.Main.main(..)", "skeleton", "change each setting");
     assertThat(CommandRun.of("init", folder.resolve(jarName)).err())
         .contains("names no main class", "--class");
     assertThat(CommandRun.of("init", folder.resolve("Main.java")).err()).contains("not a jar");

@@ -39,7 +39,7 @@ class ProfileDraftTest {
   @Test
   void drafts_no_accessor_of_a_data_class_twice() throws Exception {
     assertThat(ProfileDraft.of(Depot.class.getName(), List.of(CLASSES)))
-        .contains("server.config().getMaxShelves()")
+        .contains("server.config.getMaxShelves()")
         .doesNotContain("component1", "component2");
   }
 
@@ -114,8 +114,8 @@ class ProfileDraftTest {
     var first = ProfileDraft.of(Harbor.class.getName(), List.of(CLASSES));
 
     assertThat(first)
-        .contains("\"hashingEnabled\": { \"flag\": \"server.configService.docks().hashingEnabled()")
-        .contains("\"maxShips\": { \"number\": \"server.configService.docks().maxShips()")
+        .contains("\"hashingEnabled\": { \"flag\": \"server.configService.docks.hashingEnabled()")
+        .contains("\"maxShips\": { \"number\": \"server.configService.docks.maxShips()")
         .doesNotContain("port()", "secretNumber", "hashCode");
     assertResolves(first, CLASSES);
   }
