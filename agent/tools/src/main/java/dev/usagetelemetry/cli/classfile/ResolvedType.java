@@ -58,6 +58,13 @@ public sealed interface ResolvedType {
       return types.stream().anyMatch(type -> type.each().isUnknown());
     }
 
+    /**
+     * Returns the type of a function that gives one result for each value, and so many for many.
+     */
+    public Types oneForEach(JavaType result) {
+      return of(types.stream().anyMatch(JavaType::isMany) ? JavaType.many(result) : result);
+    }
+
     Types and(Types others) {
       var all = new LinkedHashSet<>(types);
       all.addAll(others.types);

@@ -121,7 +121,7 @@ final class ContainerResolver {
     return switch (aggregate.function()) {
       case COUNT -> counted(types, aggregate);
       case SUM, MIN, MAX -> Types.of(JavaType.NUMBER);
-      case SIMPLENAME -> Types.of(JavaType.STRING);
+      case SIMPLENAME -> types.oneForEach(JavaType.STRING);
       case FIRST -> elementsOrSelf(types);
       case UNION, DISTINCT -> elementsOrSelf(types).map(JavaType::many);
     };

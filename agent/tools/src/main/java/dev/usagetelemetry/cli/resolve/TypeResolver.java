@@ -192,12 +192,8 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
    * or many of them for many texts. It is {@code Missing} if the argument does not resolve.
    */
   ResolvedType parsedFromText(Expr text, @Nullable ResolvedType it, JavaType result) {
-    if (!(resolve(text, it) instanceof Types types)) {
-      return resolve(text, it);
-    }
-    return types.types().stream().anyMatch(JavaType::isMany)
-        ? Types.of(JavaType.many(result))
-        : Types.of(result);
+    var found = resolve(text, it);
+    return found instanceof Types types ? types.oneForEach(result) : found;
   }
 
   ResolvedType elements(ResolvedType container, Expr whole) {

@@ -46,6 +46,8 @@ class OneMeaningTest {
     private final int[] array = {1, 2};
     private final Item item = new Item(3);
     private final List<Item> items = List.of(new Item(3), new Item(4));
+    private final Object untyped = items;
+    private final List<Map<String, Integer>> maps = List.of(map);
 
     void open() {}
   }
@@ -162,6 +164,25 @@ class OneMeaningTest {
       }
     }
     assertThat(drift).isEmpty();
+  }
+
+  @Test
+  void whatever_gives_many_values_has_elements_in_class_files() throws Exception {
+    var withElements = new ArrayList<String>();
+    var constructs = new ArrayList<>(CONSTRUCTS);
+    constructs.addAll(DEPENDING);
+    for (var construct : constructs) {
+      for (var many :
+          List.of("items[*]", "items[*].x", "items[where true]", "untyped[*].x", "maps[*]")) {
+        var expression = "(" + construct.replace("X", "server." + many) + ")[0]";
+        if (read(expression).equals("a value")) {
+          withElements.add(expression);
+        }
+      }
+    }
+    assertThat(withElements)
+        .contains("(simpleName(server.items[*]))[0]")
+        .allSatisfy(expression -> assertThat(resolves(expression)).isTrue());
   }
 
   @Test
