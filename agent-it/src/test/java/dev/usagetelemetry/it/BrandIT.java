@@ -201,6 +201,19 @@ class BrandIT {
   }
 
   @Test
+  void it_says_what_it_sends_only_if_it_cuts_the_version() throws Exception {
+    var profile = profileWith("tls").toString();
+    var cut = tool.run("brand", "1.jar", "--profile", profile, "--release", "2.0.0.AM26");
+    var set = tool.run("brand", "2.jar", "--profile", profile, "--set", "version=2.1-nightly.7");
+    var whole = tool.run("brand", "3.jar", "--profile", profile, "--release", "2.0.0.M26");
+
+    assertThat(cut.exit()).isZero();
+    assertThat(cut.err()).contains("2.0.0.AM26 is sent as 2.0.0,");
+    assertThat(set.err()).contains("2.1-nightly.7 is sent as 2.1-SNAPSHOT,");
+    assertThat(whole.err()).doesNotContain("sent as");
+  }
+
+  @Test
   void a_date_as_the_release_is_offered_in_a_form_that_works() throws Exception {
     var profile = profileWith("tls").toString();
     var date = tool.run("brand", "1.jar", "--profile", profile, "--release", "20250223");

@@ -61,7 +61,8 @@ final class BrandWarnings {
   }
 
   /**
-   * Returns a line for each product whose messages cannot get the version of {@code --release}.
+   * Returns a line for each product whose messages cannot get the version of {@code --release}, and
+   * a line if messages get only a part of the given version.
    *
    * @param takesRelease whether a product's profile is the vendor's own
    */
@@ -71,7 +72,7 @@ final class BrandWarnings {
       List<Profile> products,
       Predicate<Profile> takesRelease) {
     if (release.isEmpty() || brand.containsKey("version")) {
-      return List.of();
+      return aboutCut(brand.getOrDefault("version", ""));
     } else if (VersionText.find(release).isEmpty()) {
       var example = VersionText.exampleFor(release);
       return List.of(
@@ -80,10 +81,18 @@ final class BrandWarnings {
       return List.of(
           "brand: --release needs --profile. Without a profile, use --set version=VERSION.");
     }
-    return products.stream()
-        .filter(takesRelease.negate())
-        .map(BrandWarnings::withoutRelease)
-        .toList();
+    var lines = new ArrayList<String>();
+    products.stream().filter(takesRelease.negate()).forEach(it -> lines.add(withoutRelease(it)));
+    if (products.stream().anyMatch(takesRelease)) {
+      lines.addAll(aboutCut(release));
+    }
+    return lines;
+  }
+
+  private static List<String> aboutCut(String version) {
+    var sent = VersionText.find(version).orElse(version);
+    var line = "brand: the version %s is sent as %s, since an unknown suffix could name somebody.";
+    return sent.equals(version) ? List.of() : List.of(line.formatted(version, sent));
   }
 
   /** Returns whether the message's key {@code version} is a section, or a field of another type. */
