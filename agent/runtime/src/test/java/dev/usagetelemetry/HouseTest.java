@@ -177,8 +177,6 @@ class HouseTest {
         .and(not(nameMatching(LOOKS_AT_OPEN_DESCRIPTORS)))
         // It reads the distribution's defaults, whose place is fixed, and can load no other class.
         .and(not(nameMatching(".*\\.entry\\.Dormant")))
-        // It stands for the JDK's own methods.
-        .and(not(nameMatching(".*\\.java8\\.IoBackports\\$OfFiles")))
         .should()
         .dependOnClassesThat(
             nameMatching("java\\.io\\.(FileInputStream|FileReader|RandomAccessFile)"))

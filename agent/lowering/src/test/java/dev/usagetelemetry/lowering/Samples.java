@@ -13,13 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -131,9 +128,7 @@ public final class Samples {
         new TreeMap<>(Map.copyOf(Map.of(1, "a", 2, "b"))),
         Map.ofEntries(Map.entry(1, 2)),
         new ArrayList<>(List.of("a")).toArray(String[]::new).getClass(),
-        Collections.enumeration(Set.of(7)).asIterator().next(),
-        Objects.requireNonNullElse(null, 1),
-        Objects.requireNonNullElseGet(null, () -> 2));
+        Collections.enumeration(Set.of(7)).asIterator().next());
   }
 
   public static Object refusals() {
@@ -164,13 +159,9 @@ public final class Samples {
         Stream.of(Optional.of(1), Optional.<Integer>empty())
             .flatMap(Optional::stream)
             .collect(Collectors.toUnmodifiableSet()),
-        Stream.of("", "a")
-            .filter(Predicate.not(String::isBlank))
-            .collect(Collectors.toUnmodifiableList()),
+        Stream.of("", "a").filter(String::isBlank).toList(),
         Stream.ofNullable(null).count(),
-        Optional.empty().or(() -> Optional.of(3)),
-        OptionalLong.empty().isEmpty(),
-        OptionalInt.of(4).orElseThrow());
+        Optional.empty().or(() -> Optional.of(3)));
   }
 
   public static Object texts() {
@@ -213,8 +204,7 @@ public final class Samples {
         String.class.getDeclaredField("hash").trySetAccessible(),
         String.class.getMethod("length").trySetAccessible(),
         Parent.class.getDeclaredField("count").trySetAccessible(),
-        StackWalker.getInstance()
-            .walk(frames -> frames.map(StackWalker.StackFrame::getClassName).findFirst()));
+        Stream.of(String.class.getModule()).map(Module::getName).findFirst());
   }
 
   public static Object handles() {

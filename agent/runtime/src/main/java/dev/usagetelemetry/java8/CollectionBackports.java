@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Java 8 backports of the factories for unmodifiable collections, which refuse null, and of small
@@ -136,14 +134,6 @@ public final class CollectionBackports {
         throw new IndexOutOfBoundsException();
       }
       return from;
-    }
-
-    public static Object requireNonNullElse(@Nullable Object value, Object otherwise) {
-      return value == null ? Objects.requireNonNull(otherwise) : value;
-    }
-
-    public static Object requireNonNullElseGet(@Nullable Object value, Supplier<?> otherwise) {
-      return value == null ? Objects.requireNonNull(otherwise.get()) : value;
     }
   }
 }

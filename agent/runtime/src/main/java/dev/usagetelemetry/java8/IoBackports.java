@@ -6,13 +6,10 @@ import java.io.InputStream;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 
-/** Java 8 backports of newer methods of byte streams, files and buffers. */
+/** Java 8 backports of newer methods of byte streams, paths and buffers. */
 public final class IoBackports {
 
   private static final int BUFFER = 8192;
@@ -48,10 +45,6 @@ public final class IoBackports {
     public static String toString(ByteArrayOutputStream bytes, Charset charset) {
       return new String(bytes.toByteArray(), charset);
     }
-
-    public static void writeBytes(ByteArrayOutputStream bytes, byte[] more) {
-      bytes.write(more, 0, more.length);
-    }
   }
 
   @Backport(of = Path.class)
@@ -60,23 +53,6 @@ public final class IoBackports {
 
     public static Path of(String first, String[] more) {
       return Paths.get(first, more);
-    }
-  }
-
-  @Backport(of = Files.class)
-  public static final class OfFiles {
-    private OfFiles() {}
-
-    public static String readString(Path file) throws IOException {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(Files.readAllBytes(file)))
-          .toString();
-    }
-
-    public static Path writeString(Path file, CharSequence text, OpenOption[] options)
-        throws IOException {
-      return Files.write(file, text.toString().getBytes(StandardCharsets.UTF_8), options);
     }
   }
 

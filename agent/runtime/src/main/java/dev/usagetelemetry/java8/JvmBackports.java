@@ -4,15 +4,9 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Java 8 backports of newer methods for JVM information, stack walking, durations and atomic
- * access.
- */
+/** Java 8 backports of newer methods for JVM information, durations and atomic access. */
 public final class JvmBackports {
 
   private JvmBackports() {}
@@ -43,28 +37,6 @@ public final class JvmBackports {
     @SuppressWarnings("deprecation") // Java 14 only renamed the method.
     public static long getTotalMemorySize(OperatingSystemMXBean system) {
       return system.getTotalPhysicalMemorySize();
-    }
-  }
-
-  @Backport(of = StackWalker.class, as = Object.class)
-  public static final class OfStackWalker {
-    private OfStackWalker() {}
-
-    public static Object getInstance() {
-      return OfStackWalker.class;
-    }
-
-    public static Object walk(Object walker, Function<Stream<StackTraceElement>, Object> reader) {
-      return reader.apply(Arrays.stream(new Throwable().getStackTrace()).skip(1));
-    }
-  }
-
-  @Backport(of = StackWalker.StackFrame.class, as = StackTraceElement.class)
-  public static final class OfStackFrame {
-    private OfStackFrame() {}
-
-    public static String getClassName(StackTraceElement frame) {
-      return frame.getClassName();
     }
   }
 
