@@ -57,14 +57,6 @@ public final class Readings {
   private @Nullable Field upstreamVersion;
   private boolean readsCurrentFiles;
 
-  public Readings(
-      Map<String, List<Expr>> lets,
-      CapturedObjects captured,
-      Consumer<Class<?>> opener,
-      JvmClasses jvm) {
-    this(lets, captured, Counts.NONE, opener, jvm);
-  }
-
   /**
    * Creates the evaluator for one report.
    *

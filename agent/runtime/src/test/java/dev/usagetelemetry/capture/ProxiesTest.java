@@ -123,7 +123,8 @@ class ProxiesTest {
   @Test
   void a_capture_that_a_hook_could_not_read_is_unknown_until_a_later_one_replaces_it() {
     var captured = new CapturedObjects();
-    var readings = new Readings(PROFILE.lets(), captured, type -> {}, () -> new Class<?>[0]);
+    var readings =
+        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
     var exists = OneServer.alternatives(PROFILE, "server exists");
 
     captured.recordUnknown("server", "is a field of a proxy");

@@ -3,6 +3,7 @@ package dev.usagetelemetry.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
@@ -108,7 +109,7 @@ class SettledCaptureTest {
   }
 
   private Object read(String... alternatives) {
-    return new Readings(PROFILE.lets(), captured, type -> {}, () -> new Class<?>[0])
+    return new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0])
         .first(OneServer.alternatives(PROFILE, alternatives), null);
   }
 

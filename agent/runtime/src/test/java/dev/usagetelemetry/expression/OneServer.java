@@ -3,6 +3,7 @@ package dev.usagetelemetry.expression;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -34,7 +35,7 @@ public final class OneServer {
   public static Readings readings(Profile profile, Object server, Class<?>... loaded) {
     var captured = new CapturedObjects();
     captured.keep(profile.hooks().get(0), OneServer.class, server);
-    return new Readings(profile.lets(), captured, type -> {}, () -> loaded);
+    return new Readings(profile.lets(), captured, Counts.NONE, type -> {}, () -> loaded);
   }
 
   /** The value of an expression, which may use the names of the profile; null if it is absent. */

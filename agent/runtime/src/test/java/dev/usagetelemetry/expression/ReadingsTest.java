@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.reflect.Comparing;
 import dev.usagetelemetry.reflect.ReadingFailed;
@@ -303,7 +304,8 @@ class ReadingsTest {
       }
     }
     captured.keep(profile.hooks().get(3), ReadingsTest.class, queues.get(0));
-    var readings = new Readings(profile.lets(), captured, type -> {}, () -> new Class<?>[0]);
+    var readings =
+        new Readings(profile.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
     assertThat(readings.first(Objects.requireNonNull(profile.lets().get("read")), null))
         .asString()
         .isEqualTo(value);

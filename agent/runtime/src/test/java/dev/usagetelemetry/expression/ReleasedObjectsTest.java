@@ -3,6 +3,7 @@ package dev.usagetelemetry.expression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
@@ -43,7 +44,7 @@ class ReleasedObjectsTest {
   private final CapturedObjects captured = new CapturedObjects();
   private final Map<String, Object> alive = new HashMap<>(Map.of("port", 80));
   private final Readings readings =
-      new Readings(PROFILE.lets(), captured, type -> {}, () -> new Class<?>[0]);
+      new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
 
   /** The server object is still alive, but its configuration object is gone. */
   @BeforeEach

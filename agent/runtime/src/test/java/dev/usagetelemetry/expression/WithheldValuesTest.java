@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
 import java.io.IOException;
@@ -189,6 +190,7 @@ class WithheldValuesTest {
   }
 
   private Readings readings() {
-    return new Readings(PROFILE.lets(), captured, type -> {}, () -> new Class<?>[] {host});
+    return new Readings(
+        PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[] {host});
   }
 }

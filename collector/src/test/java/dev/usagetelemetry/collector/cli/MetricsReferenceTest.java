@@ -31,7 +31,7 @@ class MetricsReferenceTest {
             null,
             List.of(),
             null,
-            Knowledge.NONE);
+            new Knowledge(null, null));
 
     assertThat(find("`(usage_telemetry_\\w+)", Files.readString(REFERENCE)))
         .isNotEmpty()

@@ -51,7 +51,7 @@ class GrafanaDashboardTest {
             null,
             List.of(),
             null,
-            Knowledge.NONE);
+            new Knowledge(null, null));
     var declared = FigureMetrics.text(none);
     var used = METRIC.matcher(dashboard).results().map(MatchResult::group).distinct().toList();
     assertThat(used).hasSizeGreaterThan(4);

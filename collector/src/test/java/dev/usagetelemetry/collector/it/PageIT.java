@@ -155,7 +155,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
                 null,
                 List.of(),
                 null,
-                Knowledge.NONE));
+                new Knowledge(null, null)));
     var policy = page.replaceFirst("(?s).*?\"Content-Security-Policy\" content=\"(.*?)\".*", "$1");
 
     assertThat(Path.of("docs/reference.md"))
@@ -175,7 +175,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
                     null,
                     List.of(),
                     null,
-                    Knowledge.NONE)))
+                    new Knowledge(null, null))))
         .contains("Too few installations to publish");
   }
 
@@ -377,7 +377,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
                 null,
                 List.of(),
                 null,
-                Knowledge.NONE));
+                new Knowledge(null, null)));
     var page = temporary.resolve("page.html");
     // The library that draws the charts has a "</body>" of its own.
     Files.writeString(page, html.replace("</body>\n</html>", script + "</body></html>"));

@@ -6,6 +6,7 @@ import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
+import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.OneServer;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
@@ -52,7 +53,8 @@ class KeepAllTest {
     var captured = new CapturedObjects();
     workers.forEach(each -> captured.keep(PROFILE.hooks().get(0), Worker.class, each));
     queues.forEach(each -> captured.keep(PROFILE.hooks().get(1), Worker.class, each));
-    var readings = new Readings(PROFILE.lets(), captured, type -> {}, () -> new Class<?>[0]);
+    var readings =
+        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
 
     assertThat(readings.first(List.of(ProfileReader.expression(expression, PROFILE)), null))
         .isEqualTo(value);

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Knowledge(@Nullable AsOf advisories, @Nullable AsOf support) {
 
-  public static final Knowledge NONE = new Knowledge(null, null);
-
   static Knowledge of(Catalog catalog) {
     return new Knowledge(
         catalog.advisories().asOf().orElse(null), catalog.supportAsOf().orElse(null));

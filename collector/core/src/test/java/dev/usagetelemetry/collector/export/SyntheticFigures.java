@@ -53,6 +53,13 @@ public final class SyntheticFigures {
             List.of(),
             List.of());
     return new Figures(
-        made, new Threshold(20), null, List.of(kafka), null, List.of(), null, Knowledge.NONE);
+        made,
+        new Threshold(20),
+        null,
+        List.of(kafka),
+        null,
+        List.of(),
+        null,
+        new Knowledge(null, null));
   }
 }

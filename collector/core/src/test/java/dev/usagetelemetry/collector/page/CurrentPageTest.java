@@ -47,7 +47,7 @@ class CurrentPageTest {
         null,
         List.of(),
         null,
-        Knowledge.NONE);
+        new Knowledge(null, null));
   }
 
   private static String now(CompletionStage<String> text) {
