@@ -2,7 +2,7 @@ package dev.usagetelemetry.ledger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.StringWriter;
+import dev.usagetelemetry.report.MessageJson;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * One line of the ledger file: a message, its outcome, or both. A message that is sent gets a line
@@ -37,19 +35,8 @@ public record Entry(
     @Nullable Evidence evidence,
     List<String> notices) {
 
-  public Entry(
-      Instant time,
-      UUID id,
-      String profile,
-      @Nullable String message,
-      Map<String, String> leftOut,
-      @Nullable String outcome,
-      @Nullable Evidence evidence) {
-    this(time, id, profile, message, leftOut, outcome, evidence, List.of());
-  }
-
-  Entry with(List<String> logged) {
-    return new Entry(time, id, profile, message, leftOut, outcome, evidence, List.copyOf(logged));
+  public Entry {
+    notices = List.copyOf(notices);
   }
 
   /**
@@ -83,51 +70,46 @@ public record Entry(
    * @param before the {@link #hash} of the previous line
    */
   String line(long number, String before) {
-    var text = new StringWriter();
-    try (var json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
-      json.writeStartObject();
-      json.writeNumberProperty("n", number);
-      json.writeStringProperty("time", time.truncatedTo(ChronoUnit.SECONDS).toString());
-      json.writeStringProperty("id", id.toString());
-      json.writeStringProperty("profile", profile);
-      if (message != null) {
-        json.writeNumberProperty("format", FORMAT);
-        json.writeName("message");
-        json.writeRawValue(message);
-      }
-      if (!leftOut.isEmpty()) {
-        json.writeObjectPropertyStart("leftOut");
-        leftOut.forEach(json::writeStringProperty);
-        json.writeEndObject();
-      }
-      if (outcome != null) {
-        json.writeStringProperty("outcome", outcome);
-      }
-      if (evidence != null) {
-        json.writeStringProperty("consent", evidence.consent());
-        json.writeStringProperty("fields", evidence.fields());
-        json.writeStringProperty("endpoint", evidence.endpoint());
-        json.writeArrayPropertyStart("optOuts");
-        evidence.optOuts().forEach(json::writeString);
-        json.writeEndArray();
-      }
-      if (!notices.isEmpty()) {
-        json.writeArrayPropertyStart("notices");
-        notices.forEach(json::writeString);
-        json.writeEndArray();
-      }
-      json.writeStringProperty("before", before);
-      json.writeEndObject();
-    }
-    return text.toString();
+    return MessageJson.written(
+        json -> {
+          json.writeStartObject();
+          json.writeNumberProperty("n", number);
+          json.writeStringProperty("time", time.truncatedTo(ChronoUnit.SECONDS).toString());
+          json.writeStringProperty("id", id.toString());
+          json.writeStringProperty("profile", profile);
+          if (message != null) {
+            json.writeNumberProperty("format", FORMAT);
+            json.writeName("message");
+            json.writeRawValue(message);
+          }
+          if (!leftOut.isEmpty()) {
+            json.writeObjectPropertyStart("leftOut");
+            leftOut.forEach(json::writeStringProperty);
+            json.writeEndObject();
+          }
+          if (outcome != null) {
+            json.writeStringProperty("outcome", outcome);
+          }
+          if (evidence != null) {
+            json.writeStringProperty("consent", evidence.consent());
+            json.writeStringProperty("fields", evidence.fields());
+            json.writeStringProperty("endpoint", evidence.endpoint());
+            json.writeArrayPropertyStart("optOuts");
+            evidence.optOuts().forEach(json::writeString);
+            json.writeEndArray();
+          }
+          if (!notices.isEmpty()) {
+            json.writeArrayPropertyStart("notices");
+            notices.forEach(json::writeString);
+            json.writeEndArray();
+          }
+          json.writeStringProperty("before", before);
+          json.writeEndObject();
+        });
   }
 
   static String quoted(String value) {
-    var text = new StringWriter();
-    try (var json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
-      json.writeString(value);
-    }
-    return text.toString();
+    return MessageJson.written(json -> json.writeString(value));
   }
 
   /** Returns the SHA-256 of a ledger line without its line end, in hexadecimal. */
@@ -135,9 +117,10 @@ public record Entry(
     return hash(line.getBytes(UTF_8));
   }
 
-  static String hash(byte[] line) {
+  /** Returns the SHA-256 of these bytes, in hexadecimal. */
+  public static String hash(byte[] bytes) {
     try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(line));
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException("Every Java platform has SHA-256", impossible);
     }

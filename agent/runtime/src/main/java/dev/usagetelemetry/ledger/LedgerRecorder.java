@@ -77,7 +77,9 @@ public final class LedgerRecorder implements CycleListener {
     underWay = null;
     try {
       if (id != null) {
-        append(new Entry(clock.instant(), id, profile, null, Map.of(), ending.toString(), null));
+        append(
+            new Entry(
+                clock.instant(), id, profile, null, Map.of(), ending.toString(), null, noticed));
       } else {
         append(UUID.randomUUID(), report, ending.toString(), consent);
       }
@@ -101,12 +103,13 @@ public final class LedgerRecorder implements CycleListener {
             MessageJson.compact(report.message()),
             report.leftOut(),
             outcome,
-            evidence.apply(consent)));
+            evidence.apply(consent),
+            noticed));
   }
 
   private void append(Entry entry) throws IOException {
     if (!hasGivenUp) {
-      ledger.append(entry.with(noticed));
+      ledger.append(entry);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.usagetelemetry.report;
 
 import java.io.StringWriter;
 import java.util.Map;
+import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
@@ -29,9 +30,14 @@ public final class MessageJson {
 
   /** Returns the message as it is sent, without white space. */
   public static String compact(Message message) {
+    return written(json -> new PartWriter(json).object(message.parts()));
+  }
+
+  /** Returns the JSON that {@code content} writes, without white space. */
+  public static String written(Consumer<JsonGenerator> content) {
     var text = new StringWriter();
     try (var json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-      new PartWriter(json).object(message.parts());
+      content.accept(json);
     }
     return text.toString();
   }

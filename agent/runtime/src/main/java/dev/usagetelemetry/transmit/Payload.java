@@ -10,15 +10,11 @@ import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.ServiceLabel;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.settings.Settings;
-import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * The HTTP request for a message, in the endpoint's format. It names its product, so that one URL
@@ -80,8 +76,9 @@ public record Payload(
     var json =
         switch (format) {
           case JSON -> MessageJson.compact(message);
-          case OTLP -> written(out -> OtlpRecord.write(EVENT, profile, key, time, message, out));
-          case CLOUDEVENTS -> written(out -> writeCloudEvent(profile, message, out));
+          case OTLP ->
+              MessageJson.written(out -> OtlpRecord.write(EVENT, profile, key, time, message, out));
+          case CLOUDEVENTS -> MessageJson.written(out -> writeCloudEvent(profile, message, out));
         };
     return new Payload(format, profile, json, headers, key, false, null);
   }
@@ -97,14 +94,6 @@ public record Payload(
   public Payload labeled(Settings settings, Consent.Granted consent) {
     var label = consent.allowsLabel() ? settings.service().orElse(null) : null;
     return new Payload(format, product, json, headers, key, asksForNotices, label);
-  }
-
-  private static String written(Consumer<JsonGenerator> content) {
-    var text = new StringWriter();
-    try (var out = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
-      content.accept(out);
-    }
-    return text.toString();
   }
 
   private static void writeCloudEvent(String profile, String message, JsonGenerator out) {

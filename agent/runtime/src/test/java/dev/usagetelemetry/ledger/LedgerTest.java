@@ -408,7 +408,9 @@ class LedgerTest {
       var begun = "{\"gossip\":{" + "\"81e9ca2a-8acc-41ed-b9d0-65a652b36801\":1,".repeat(members);
       var message = begun.substring(0, begun.length() - 1) + "}}";
       ledger(FULL)
-          .append(new Entry(NOW, UUID.randomUUID(), "kafka", message, Map.of(), "sent", null));
+          .append(
+              new Entry(
+                  NOW, UUID.randomUUID(), "kafka", message, Map.of(), "sent", null, List.of()));
       append(1, FULL);
     }
     assertThat(problem(FULL)).isEmpty();
@@ -468,7 +470,14 @@ class LedgerTest {
 
   private static Entry entry() {
     return new Entry(
-        NOW, UUID.randomUUID(), "kafka", "{\"version\":\"4.4.0\"}", Map.of(), "sent", null);
+        NOW,
+        UUID.randomUUID(),
+        "kafka",
+        "{\"version\":\"4.4.0\"}",
+        Map.of(),
+        "sent",
+        null,
+        List.of());
   }
 
   /** A line of a ledger ends with a line feed on every system. */

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,11 +118,7 @@ public final class VerifyCommand extends Command {
   }
 
   private static List<JsonNode> messages(Path ledger) throws IOException {
-    var entries = new ArrayList<JsonNode>();
-    for (var line : Files.readAllLines(ledger)) {
-      entries.add(JsonMapper.shared().readTree(line));
-    }
-    return entries;
+    return Files.readAllLines(ledger).stream().map(JsonMapper.shared()::readTree).toList();
   }
 
   private static String printed(List<JsonNode> messages) {

@@ -325,7 +325,8 @@ class LedgerCommandTest {
       throws Exception {
     var evidence = message == null ? null : new Evidence("no endpoint is set", "", "", optOuts);
     var time = Instant.parse("2026-11-25T18:00:00Z");
-    new Ledger(file()).append(new Entry(time, id, profile, message, Map.of(), outcome, evidence));
+    new Ledger(file())
+        .append(new Entry(time, id, profile, message, Map.of(), outcome, evidence, List.of()));
   }
 
   private Path sentIds() {
