@@ -82,13 +82,17 @@ public final class DuckDb {
   public static Map<String, String> columns(Connection connection, String from)
       throws SQLException {
     var columns = new LinkedHashMap<String, String>();
-    try (var statement = connection.createStatement();
-        var rows = statement.executeQuery("DESCRIBE FROM " + from)) {
-      while (rows.next()) {
-        columns.put(rows.getString(1), rows.getString(2));
-      }
-    }
+    Rows.forEach(
+        connection,
+        "DESCRIBE FROM " + from,
+        row -> columns.put(row.getString(1), row.getString(2)));
     return columns;
+  }
+
+  public static void execute(Connection connection, String sql) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 
   public static String quoteLiteral(Object value) {

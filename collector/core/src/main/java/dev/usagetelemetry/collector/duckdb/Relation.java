@@ -35,10 +35,8 @@ public final class Relation {
       throws SQLException {
     var table = UUID.randomUUID().toString();
     var types = columns.stream().map(column -> column + " BIGINT").collect(joining(", "));
-    try (var statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TEMP TABLE %s (%s)".formatted(DuckDb.quoteIdentifier(table), types));
-    }
+    DuckDb.execute(
+        connection, "CREATE TEMP TABLE %s (%s)".formatted(DuckDb.quoteIdentifier(table), types));
     try (var appender =
         connection.unwrap(DuckDBConnection.class).createAppender("temp", "main", table)) {
       for (var each = rows.iterator(); each.hasNext(); ) {
@@ -71,17 +69,13 @@ public final class Relation {
    */
   public Relation materialized() throws SQLException {
     var table = DuckDb.quoteIdentifier(UUID.randomUUID().toString());
-    try (var statement = connection.createStatement()) {
-      statement.execute("CREATE TEMP TABLE " + table + " AS FROM " + sql);
-    }
+    DuckDb.execute(connection, "CREATE TEMP TABLE " + table + " AS FROM " + sql);
     return new Relation(connection, table);
   }
 
   /** Drops the temporary table of a {@link #materialized} relation. */
   public void drop() throws SQLException {
-    try (var statement = connection.createStatement()) {
-      statement.execute("DROP TABLE " + sql);
-    }
+    DuckDb.execute(connection, "DROP TABLE " + sql);
   }
 
   public List<@Nullable Object> aggregate(String aggregates) throws SQLException {

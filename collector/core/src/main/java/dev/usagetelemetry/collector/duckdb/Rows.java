@@ -49,13 +49,21 @@ public final class Rows {
       var sql =
           "SELECT %s FROM %s WHERE %s AND %s ORDER BY rowid"
               .formatted(columns, table, condition, portion.condition());
-      try (var statement = connection.createStatement();
-          var rows = statement.executeQuery(sql)) {
-        while (rows.next()) {
-          visitor.visit(rows);
-        }
+      try {
+        forEach(connection, sql, visitor);
       } catch (JacksonException damaged) {
         throw new SQLException("a stored message is not JSON", damaged);
+      }
+    }
+  }
+
+  /** Runs a query and visits each row of its result. */
+  public static void forEach(Connection connection, String sql, Visitor visitor)
+      throws SQLException {
+    try (var statement = connection.createStatement();
+        var rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        visitor.visit(rows);
       }
     }
   }

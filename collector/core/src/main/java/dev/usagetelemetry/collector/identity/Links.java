@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.identity;
 import static java.util.stream.Collectors.joining;
 
 import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.duckdb.Rows;
 import dev.usagetelemetry.collector.duckdb.SqlTemplate;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -90,12 +91,7 @@ public final class Links {
             .with("isLinked", identity.isLinked())
             .sql();
     var edges = LongStream.builder();
-    try (var statement = messages.connection().createStatement();
-        var rows = statement.executeQuery(sql)) {
-      while (rows.next()) {
-        edges.add(rows.getLong(1)).add(rows.getLong(2));
-      }
-    }
+    Rows.forEach(messages.connection(), sql, row -> edges.add(row.getLong(1)).add(row.getLong(2)));
     var links = new Links(edges.build().toArray());
     return Relation.ofNumbers(
         messages.connection(),

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.query;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Row;
@@ -30,9 +31,7 @@ final class FigureTables {
    */
   private static void create(Connection connection, Table table, List<Row> rows)
       throws SQLException {
-    try (var statement = connection.createStatement()) {
-      statement.execute(table.create());
-    }
+    DuckDb.execute(connection, table.create());
     var cells =
         IntStream.rangeClosed(1, table.columns().size())
             .mapToObj("cells[%d]"::formatted)

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.store;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.DeletedFieldsFile;
 import dev.usagetelemetry.collector.schema.DeletedFields;
@@ -124,15 +125,15 @@ public final class OpenDay implements AutoCloseable {
    * caller must close this object.
    */
   public void append(List<StoredMessage> messages, TopicPosition after) throws SQLException {
-    execute("BEGIN");
+    DuckDb.execute(connection, "BEGIN");
     if (!hasPositions) {
-      execute(TopicPosition.TABLE);
+      DuckDb.execute(connection, TopicPosition.TABLE);
       writeFormat();
       hasPositions = true;
     }
     appendRows(messages);
     after.appendTo(connection);
-    execute("COMMIT");
+    DuckDb.execute(connection, "COMMIT");
     requireDurable();
   }
 
@@ -143,23 +144,17 @@ public final class OpenDay implements AutoCloseable {
   public void limitPosition(TopicPosition limit) throws SQLException {
     var position = TopicPosition.of(connection);
     if (position.exceeds(limit)) {
-      execute("BEGIN");
-      execute("DELETE FROM topic_position");
+      DuckDb.execute(connection, "BEGIN");
+      DuckDb.execute(connection, "DELETE FROM topic_position");
       position.atMost(limit).appendTo(connection);
-      execute("COMMIT");
+      DuckDb.execute(connection, "COMMIT");
       requireDurable();
     }
   }
 
   /** Rewrites the file's format version, which also tests that the file is writable. */
   void writeFormat() throws SQLException {
-    execute("UPDATE format SET number = 2");
-  }
-
-  private void execute(String sql) throws SQLException {
-    try (var statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    DuckDb.execute(connection, "UPDATE format SET number = 2");
   }
 
   private void appendRows(List<StoredMessage> messages) throws SQLException {
@@ -179,7 +174,7 @@ public final class OpenDay implements AutoCloseable {
     if (!Files.exists(DayFile.log(file))) {
       // The write-ahead log is missing, because DuckDB has just emptied it or somebody has removed
       // it. A checkpoint makes the data durable in both cases.
-      execute("CHECKPOINT");
+      DuckDb.execute(connection, "CHECKPOINT");
     }
     if (!isInPlace()) {
       throw new SQLException(file + " was removed or replaced");

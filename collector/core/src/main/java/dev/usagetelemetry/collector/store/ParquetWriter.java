@@ -107,16 +107,10 @@ public final class ParquetWriter {
 
   static List<String> products(Connection connection, Rows.Range range) throws SQLException {
     var ids = new ArrayList<String>();
-    try (var statement = connection.createStatement();
-        var rows =
-            statement.executeQuery(
-                "SELECT DISTINCT product FROM messages WHERE "
-                    + range.condition()
-                    + " ORDER BY 1")) {
-      while (rows.next()) {
-        ids.add(rows.getString(1));
-      }
-    }
+    Rows.forEach(
+        connection,
+        "SELECT DISTINCT product FROM messages WHERE " + range.condition() + " ORDER BY 1",
+        row -> ids.add(row.getString(1)));
     return ids;
   }
 
@@ -198,8 +192,7 @@ public final class ParquetWriter {
       throws SQLException {
     var rowGroupSize =
         columns > DuckDb.MANY_COLUMNS ? MAX_CELLS_PER_ROW_GROUP / columns : ROW_GROUP_SIZE;
-    try (var statement = connection.createStatement()) {
-      statement.execute(COPY.formatted(query, DuckDb.quoteLiteral(file), level, rowGroupSize));
-    }
+    DuckDb.execute(
+        connection, COPY.formatted(query, DuckDb.quoteLiteral(file), level, rowGroupSize));
   }
 }
