@@ -65,7 +65,7 @@ final class FieldDrafts {
     // The size() of a settings class is the number of its options.
     var isProperty =
         source.kind() == Kind.SETTINGS
-            ? !member.name().equals("size")
+            ? !words.equals("size")
             : member.name().matches("(is|has|get)[A-Z].*");
     var constants = classes.find(type).map(ClassShape::constants).orElse(List.of());
     var value = "\"" + source.pathOf(member) + "\"";
@@ -97,6 +97,7 @@ final class FieldDrafts {
     if (!members.isCollectionOfObjects(type)
         || source.kind() == Kind.SETTINGS
         || ValueSources.isNamedLikeSettings(type.name())
+        || ValueSources.isNamedLikeSettings(ProfileNames.capitalized(member.property()))
         || (member.isGetter() && source.kind() == Kind.PART)) {
       return Optional.empty();
     }

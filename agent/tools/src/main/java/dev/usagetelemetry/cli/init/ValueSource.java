@@ -1,7 +1,6 @@
 package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.JavaType;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,19 +22,25 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
 
   /** A field, or a method without parameters and side effects. */
   record Member(String name, boolean isGetter, JavaType type) {
+    private boolean isLike(Member other) {
+      var held = List.of(other.type.name(), other.type.lastArgument().name());
+      return !name.equals(other.name) && held.contains(type.name());
+    }
+
     String property() {
       return ProfileNames.property(name);
     }
   }
 
   /**
-   * Returns the fields. Those with a getter come first, since the others may hold mere defaults.
+   * Returns the fields to follow. Of several that hold the same class, one may hold mere defaults,
+   * so only a field with a getter counts.
    */
   Stream<Member> fields() {
     var properties = members.stream().filter(Member::isGetter).map(Member::property).toList();
-    return members.stream()
-        .filter(member -> !member.isGetter())
-        .sorted(Comparator.comparing(field -> !properties.contains(field.property())));
+    var fields = members.stream().filter(member -> !member.isGetter()).toList();
+    return fields.stream()
+        .filter(it -> properties.contains(it.property()) || fields.stream().noneMatch(it::isLike));
   }
 
   String pathOf(Member member) {

@@ -92,18 +92,19 @@ class ProductDraftTest {
     var source =
         """
         package shop;
-        class Engine { ShopConfig config; ExtraOptions extras; void start() {} }
+        class Engine { ShopConfig config; ExtraOptions extras; String[] options; void start() {} }
         class ExtraOptions extends java.util.HashMap<String, String> {}
         class ShopConfig {
           boolean tls;
           java.util.Map<String, String> stream;
           public int size() { return stream.size(); }
+          public int getSize() { return size(); }
         }
         @interface ConfigurationProperties {}
         @ConfigurationProperties class Tuning { boolean tls; String[] hosts; }
         """;
 
-    assertThat(draft(named, source)).contains(".tls\"").doesNotContain("\"count\"", "size()");
+    assertThat(draft(named, source)).contains(".tls\"").doesNotContain("\"count\"", "\"number\"");
   }
 
   @Test
@@ -126,20 +127,32 @@ class ProductDraftTest {
     assertThat(draft("shop.Engine", source)).contains("server.quiet").doesNotContain("gzip", "tls");
   }
 
-  @Test
-  void of_two_fields_with_settings_it_reads_the_one_that_has_a_getter() throws Exception {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ShopConfig base, config | config | server.config.tls",
+        "ShopConfig cfg | cfg | server.cfg.tls",
+        "ShopConfig base, cfg | cfg | server.quiet",
+        "ShopConfig base; java.util.Optional<ShopConfig> live | live.get() | server.quiet"
+      })
+  void does_not_guess_which_of_two_fields_has_the_settings_in_use(
+      String fields, String inUse, String drafted) throws Exception {
     var source =
         """
         package shop;
         class Engine {
-          ShopConfig base, config, defaults;
+          boolean quiet;
+          %s;
           void start() {}
-          ShopConfig getConfig() { return config; }
+          ShopConfig getConfig() { return %s; }
         }
         class ShopConfig { boolean tls; }
         """;
 
-    assertThat(draft("shop.Engine", source)).contains("server.config.tls");
+    assertThat(draft("shop.Engine", source.formatted(fields, inUse)))
+        .contains(drafted)
+        .doesNotContain("server.base");
   }
 
   @Test
