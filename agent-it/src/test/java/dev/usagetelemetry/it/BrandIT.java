@@ -208,9 +208,9 @@ class BrandIT {
     var whole = tool.run("brand", "3.jar", "--profile", profile, "--release", "2.0.0.M26");
 
     assertThat(cut.exit()).isZero();
-    assertThat(cut.err()).contains("2.0.0.AM26 is sent as 2.0.0,");
-    assertThat(set.err()).contains("2.1-nightly.7 is sent as 2.1-SNAPSHOT,");
-    assertThat(whole.err()).doesNotContain("sent as");
+    assertThat(cut.err()).contains("2.0.0.AM26 is cut to 2.0.0,");
+    assertThat(set.err()).contains("2.1-nightly.7 is cut to 2.1-SNAPSHOT,");
+    assertThat(whole.err()).doesNotContain("is cut");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class BrandWarnings {
 
   private static List<String> aboutCut(String version) {
     var sent = VersionText.find(version).orElse(version);
-    var line = "brand: the version %s is sent as %s, since an unknown suffix could name somebody.";
+    var line = "brand: in a message, the version %s is cut to %s, since the rest could be a name.";
     return sent.equals(version) ? List.of() : List.of(line.formatted(version, sent));
   }
 
