@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,9 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Ordinary Java 17. Each public method must give the same text after it has been lowered. */
@@ -125,9 +122,8 @@ public final class Samples {
         List.of(),
         List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11),
         new TreeSet<>(Set.copyOf(List.of(2, 1, 2))),
-        new TreeMap<>(Map.copyOf(Map.of(1, "a", 2, "b"))),
-        Map.ofEntries(Map.entry(1, 2)),
-        new ArrayList<>(List.of("a")).toArray(String[]::new).getClass(),
+        new TreeMap<>(Map.of(1, "a", 2, "b")),
+        Map.entry(1, 2),
         Collections.enumeration(Set.of(7)).asIterator().next());
   }
 
@@ -156,9 +152,7 @@ public final class Samples {
   public static Object streams() {
     return List.of(
         Stream.of(1, null).toList(),
-        Stream.of(Optional.of(1), Optional.<Integer>empty())
-            .flatMap(Optional::stream)
-            .collect(Collectors.toUnmodifiableSet()),
+        Stream.of(Optional.of(1), Optional.<Integer>empty()).flatMap(Optional::stream).toList(),
         Stream.of("", "a").filter(String::isBlank).toList(),
         Stream.ofNullable(null).count(),
         Optional.empty().or(() -> Optional.of(3)));
@@ -175,10 +169,7 @@ public final class Samples {
         "%s-%d".formatted("a", 1),
         new StringBuilder().isEmpty(),
         digits.matcher("a1b2").replaceAll(found -> "<" + found.group() + ">"),
-        digits.matcher("a1b2").results().map(MatchResult::group).toList(),
         URLDecoder.decode("%C3%A4+", StandardCharsets.UTF_8),
-        digits.asMatchPredicate().test("12"),
-        Integer.parseInt("xff", 1, 3, 16),
         HexFormat.of().formatHex(new byte[] {0, -1, 26}));
   }
 
@@ -187,8 +178,7 @@ public final class Samples {
     Callable<byte[]> rest = in::readAllBytes;
     var first = in.readNBytes(9000).length;
     try {
-      return List.of(
-          first, rest.call().length, ByteBuffer.allocate(4).put((byte) 1).flip().limit());
+      return List.of(first, rest.call().length);
     } catch (Exception impossible) {
       throw new IOException(impossible);
     }

@@ -52,7 +52,7 @@ final class Overloads {
   }
 
   private static String descriptor(Executable method) {
-    return MethodType.methodType(void.class, method.getParameterTypes()).descriptorString();
+    return MethodType.methodType(void.class, method.getParameterTypes()).toMethodDescriptorString();
   }
 
   private static String parameters(Executable method) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
@@ -118,7 +119,7 @@ public final class FileWriters {
    */
   private static boolean isRootsOrOurs(Path path) throws IOException {
     var owner = Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
-    var self = Path.of("/proc/self");
+    var self = Paths.get("/proc/self");
     return owner.equals(0)
         || (Files.exists(self) && owner.equals(Files.getAttribute(self, "unix:uid")));
   }
@@ -128,7 +129,7 @@ public final class FileWriters {
    * of their groups differ by language, and they can redirect every connection anyway.
    */
   private static Path systemFile() {
-    return Path.of(String.valueOf(System.getenv("SystemRoot")), "System32/drivers/etc/hosts");
+    return Paths.get(String.valueOf(System.getenv("SystemRoot")), "System32/drivers/etc/hosts");
   }
 
   /**

@@ -3,7 +3,7 @@ package dev.usagetelemetry.file;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.file.Paths;
 
 /**
  * The files that this process has open, which only Linux lists.
@@ -80,7 +80,9 @@ public final class OpenFiles {
 
   private static boolean leadsTo(String path, String number) {
     try {
-      return Files.readSymbolicLink(Path.of(DESCRIPTORS.getPath(), number)).toString().equals(path);
+      return Files.readSymbolicLink(Paths.get(DESCRIPTORS.getPath(), number))
+          .toString()
+          .equals(path);
     } catch (IOException closedMeanwhile) {
       return false;
     }

@@ -8,8 +8,6 @@ import java.io.IOException;
  */
 public final class UnusableFile extends IOException {
 
-  private static final long serialVersionUID = 1L;
-
   public UnusableFile(String problem) {
     super(problem);
   }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
 
 /**
  * Java 8 backports of the factories for unmodifiable collections, which refuse null, and of small
@@ -69,18 +68,6 @@ public final class CollectionBackports {
       return Collections.unmodifiableMap(map);
     }
 
-    public static Map<Object, Object> ofEntries(Map.Entry<?, ?>[] entries) {
-      var map = new LinkedHashMap<Object, Object>();
-      for (var entry : entries) {
-        put(map, entry.getKey(), entry.getValue());
-      }
-      return Collections.unmodifiableMap(map);
-    }
-
-    public static Map<Object, Object> copyOf(Map<?, ?> map) {
-      return ofEntries(map.entrySet().toArray(new Map.Entry<?, ?>[0]));
-    }
-
     public static Map.Entry<Object, Object> entry(Object key, Object value) {
       return new AbstractMap.SimpleImmutableEntry<>(
           Objects.requireNonNull(key), Objects.requireNonNull(value));
@@ -90,15 +77,6 @@ public final class CollectionBackports {
       if (map.put(Objects.requireNonNull(key), Objects.requireNonNull(value)) != null) {
         throw new IllegalArgumentException("duplicate key");
       }
-    }
-  }
-
-  @Backport(of = Collection.class)
-  public static final class OfCollection {
-    private OfCollection() {}
-
-    public static Object[] toArray(Collection<?> elements, IntFunction<Object[]> array) {
-      return elements.toArray(array.apply(0));
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.java8;
 
 import com.sun.management.OperatingSystemMXBean;
-import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -37,15 +36,6 @@ public final class JvmBackports {
     @SuppressWarnings("deprecation") // Java 14 only renamed the method.
     public static long getTotalMemorySize(OperatingSystemMXBean system) {
       return system.getTotalPhysicalMemorySize();
-    }
-  }
-
-  @Backport(of = MethodType.class)
-  public static final class OfMethodType {
-    private OfMethodType() {}
-
-    public static String descriptorString(MethodType type) {
-      return type.toMethodDescriptorString();
     }
   }
 

@@ -5,10 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collector;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,15 +24,6 @@ public final class StreamBackports {
 
     public static Stream<?> ofNullable(@Nullable Object value) {
       return value == null ? Stream.empty() : Stream.of(value);
-    }
-  }
-
-  @Backport(of = Collectors.class)
-  public static final class OfCollectors {
-    private OfCollectors() {}
-
-    public static Collector<Object, ?, Set<Object>> toUnmodifiableSet() {
-      return Collectors.collectingAndThen(Collectors.toList(), Set::copyOf);
     }
   }
 

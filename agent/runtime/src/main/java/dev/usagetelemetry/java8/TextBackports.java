@@ -5,14 +5,11 @@ import java.io.StringReader;
 import java.io.UnsupportedEncodingException;
 import java.net.URLDecoder;
 import java.nio.charset.Charset;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Java 8 backports of newer methods for strings, patterns and encodings. */
@@ -75,14 +72,6 @@ public final class TextBackports {
   public static final class OfMatcher {
     private OfMatcher() {}
 
-    public static Stream<MatchResult> results(Matcher matcher) {
-      var results = new ArrayList<MatchResult>();
-      while (matcher.find()) {
-        results.add(matcher.toMatchResult());
-      }
-      return results.stream();
-    }
-
     @SuppressWarnings("JdkObsolete") // Java 8's Matcher takes no StringBuilder.
     public static String replaceAll(Matcher matcher, Function<MatchResult, String> replacement) {
       var text = new StringBuffer();
@@ -113,34 +102,12 @@ public final class TextBackports {
     }
 
     public static String formatHex(Object format, byte[] bytes) {
-      return formatHex(format, bytes, 0, bytes.length);
-    }
-
-    public static String formatHex(Object format, byte[] bytes, int from, int to) {
       var text = new StringBuilder();
-      for (var i = from; i < to; i++) {
-        text.append(Character.forDigit((bytes[i] >> 4) & 0xF, 16))
-            .append(Character.forDigit(bytes[i] & 0xF, 16));
+      for (var each : bytes) {
+        text.append(Character.forDigit((each >> 4) & 0xF, 16))
+            .append(Character.forDigit(each & 0xF, 16));
       }
       return text.toString();
-    }
-  }
-
-  @Backport(of = Pattern.class)
-  public static final class OfPattern {
-    private OfPattern() {}
-
-    public static Predicate<String> asMatchPredicate(Pattern pattern) {
-      return text -> pattern.matcher(text).matches();
-    }
-  }
-
-  @Backport(of = Integer.class)
-  public static final class OfInteger {
-    private OfInteger() {}
-
-    public static int parseInt(CharSequence text, int from, int to, int radix) {
-      return Integer.parseInt(text.subSequence(from, to).toString(), radix);
     }
   }
 }

@@ -61,8 +61,6 @@ final class LedgerLock {
 
   static final class Locked extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     Locked() {
       super("another writer has locked the ledger");
     }

@@ -8,8 +8,6 @@ import java.io.IOException;
  */
 public final class NotALedger extends IOException {
 
-  private static final long serialVersionUID = 1L;
-
   NotALedger() {
     super("the file is not a ledger");
   }

@@ -19,7 +19,7 @@ final class Escapes {
       if (each == '\\' && i < text.length()) {
         each = text.charAt(i++);
         if (each == 'u' && isHexadecimal(text, i)) {
-          each = (char) Integer.parseInt(text, i, i + UNICODE_DIGITS, 16);
+          each = (char) Integer.parseInt(text.substring(i, i + UNICODE_DIGITS), 16);
           i += UNICODE_DIGITS;
         } else if (each == 'n' || each == 'r' || each == 't') {
           each = ' ';

@@ -5,7 +5,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.util.Optional;
 
 /**
@@ -58,7 +58,7 @@ final class NullDevice {
 
   private static Optional<Object> deviceNumber(String path) {
     try {
-      return Optional.ofNullable(Files.getAttribute(Path.of(path), "unix:rdev"));
+      return Optional.ofNullable(Files.getAttribute(Paths.get(path), "unix:rdev"));
     } catch (IOException | UnsupportedOperationException none) {
       return Optional.empty();
     }

@@ -60,14 +60,11 @@ public sealed interface FieldKind {
   /** A kind of field that is read from a collection of elements, and is sent as a JSON object. */
   sealed interface OfElements extends FieldKind {
 
-    List<ElementValue> readFromEach();
+    /** Returns the expressions for each value that is read from every element, such as its id. */
+    default List<List<Expr>> readFromEach() {
+      return List.of();
+    }
   }
-
-  /**
-   * The expressions that read one value from each element of a collection, with their key in the
-   * profile, such as {@code id}.
-   */
-  record ElementValue(String key, List<Expr> expressions) {}
 
   /** A field with a whole number of any meaning, such as an epoch or a configured size. */
   record Whole() implements FieldKind {
@@ -216,11 +213,6 @@ public sealed interface FieldKind {
     }
 
     @Override
-    public List<ElementValue> readFromEach() {
-      return List.of();
-    }
-
-    @Override
     public <R> R accept(Visitor<R> visitor) {
       return visitor.tally(this);
     }
@@ -236,11 +228,6 @@ public sealed interface FieldKind {
     @Override
     public FieldType sentAs(Span span) {
       return Plain.VERSION_TALLY;
-    }
-
-    @Override
-    public List<ElementValue> readFromEach() {
-      return List.of();
     }
 
     @Override
@@ -272,8 +259,8 @@ public sealed interface FieldKind {
     }
 
     @Override
-    public List<ElementValue> readFromEach() {
-      return List.of(new ElementValue("token", name), new ElementValue("version", version));
+    public List<List<Expr>> readFromEach() {
+      return List.of(name, version);
     }
 
     @Override
@@ -298,8 +285,8 @@ public sealed interface FieldKind {
     }
 
     @Override
-    public List<ElementValue> readFromEach() {
-      return List.of(new ElementValue("id", id), new ElementValue("state", state.expressions()));
+    public List<List<Expr>> readFromEach() {
+      return List.of(id, state.expressions());
     }
 
     @Override

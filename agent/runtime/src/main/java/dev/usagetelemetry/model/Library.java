@@ -17,14 +17,7 @@ public record Library(String key, String name, List<String> packages) {
 
   public static List<Library> in(Map<String, Profile.Entry> message) {
     var libraries = new ArrayList<Library>();
-    message.forEach(
-        (key, entry) -> {
-          if (entry instanceof Profile.Section section) {
-            section.fields().forEach((name, field) -> add(key + "." + name, field, libraries));
-          } else {
-            add(key, (Field) entry, libraries);
-          }
-        });
+    Profile.fieldsOf(message).forEach((key, field) -> add(key, field, libraries));
     return libraries;
   }
 

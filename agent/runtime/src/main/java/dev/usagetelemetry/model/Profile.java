@@ -1,6 +1,5 @@
 package dev.usagetelemetry.model;
 
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,13 +105,24 @@ public record Profile(
    * What a profile declares under one top-level key of the message: a field, or a section of
    * fields.
    */
-  public sealed interface Entry permits Section, Field {
-    default Collection<Field> all() {
-      return this instanceof Section section ? section.fields().values() : List.of((Field) this);
-    }
-  }
+  public sealed interface Entry permits Section, Field {}
 
   public record Section(Map<String, Field> fields) implements Entry {}
+
+  /** Returns the fields of these entries in their order, by keys such as {@code cluster.nodeId}. */
+  public static Map<String, Field> fieldsOf(Map<String, ? extends Entry> entries) {
+    var fields = new LinkedHashMap<String, Field>();
+    for (var entry : entries.entrySet()) {
+      if (entry.getValue() instanceof Section section) {
+        for (var field : section.fields().entrySet()) {
+          fields.put(entry.getKey() + "." + field.getKey(), field.getValue());
+        }
+      } else {
+        fields.put(entry.getKey(), (Field) entry.getValue());
+      }
+    }
+    return fields;
+  }
 
   /**
    * Returns why a field is collected; empty if the profile gives no purpose for it or its section.
@@ -137,7 +147,7 @@ public record Profile(
   }
 
   public boolean hasField(Predicate<Field> sort) {
-    return message.values().stream().flatMap(entry -> entry.all().stream()).anyMatch(sort);
+    return fieldsOf(message).values().stream().anyMatch(sort);
   }
 
   public String id() {

@@ -1,8 +1,9 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Fact;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeSet;
 
 final class FactReader {
 
@@ -13,21 +14,15 @@ final class FactReader {
    * order of {@link Fact}.
    */
   static List<Fact> read(Jsonc json) throws ProfileException {
-    var valid = new ArrayList<String>();
+    var byKey = new LinkedHashMap<String, Fact>();
     for (var fact : Fact.values()) {
-      valid.add(fact.key());
+      byKey.put(fact.key(), fact);
     }
-    var asked = new ArrayList<String>();
+    var asked = new TreeSet<Fact>();
     for (var word : Keys.strings(json)) {
-      Keys.constant(word, valid);
-      asked.add(word.text());
+      Keys.constant(word, List.copyOf(byKey.keySet()));
+      asked.add(byKey.get(word.text()));
     }
-    var facts = new ArrayList<Fact>();
-    for (var fact : Fact.values()) {
-      if (asked.contains(fact.key())) {
-        facts.add(fact);
-      }
-    }
-    return List.copyOf(facts);
+    return List.copyOf(asked);
   }
 }

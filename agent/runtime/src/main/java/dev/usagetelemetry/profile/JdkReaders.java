@@ -156,7 +156,7 @@ public final class JdkReaders {
         ModuleLayer.boot().modules().stream()
             .filter(module -> module.getName().matches("(?:java|jdk)\\..*"))
             .flatMap(module -> module.getPackages().stream())
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(Collectors.toSet());
   }
 
   /**

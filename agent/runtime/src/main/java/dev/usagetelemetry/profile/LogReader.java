@@ -17,24 +17,21 @@ final class LogReader {
   private static final String LOGGER = "logger ";
   private static final Pattern PACKAGE = Pattern.compile("[A-Za-z_][\\w.]*\\w");
 
-  private final FieldReader expressions;
+  private LogReader() {}
 
-  LogReader(FieldReader expressions) {
-    this.expressions = expressions;
-  }
-
-  List<LogDeclaration> read(List<Jsonc.Str> declared) throws ProfileException {
+  static List<LogDeclaration> read(List<Jsonc.Str> declared, FieldReader fields)
+      throws ProfileException {
     var ways = new ArrayList<LogDeclaration>();
     for (var way : declared) {
-      ways.add(read(way));
+      ways.add(read(way, fields));
     }
     return ways;
   }
 
-  private LogDeclaration read(Jsonc.Str way) throws ProfileException {
+  private static LogDeclaration read(Jsonc.Str way, FieldReader fields) throws ProfileException {
     if (way.text().startsWith(LOGGER)) {
       return new LogDeclaration.Logger(
-          expressions.parse(way.text().substring(LOGGER.length()), way.line()));
+          fields.parse(way.text().substring(LOGGER.length()), way.line()));
     }
     if (way.text().startsWith(MOVED)) {
       var below = way.text().substring(MOVED.length());

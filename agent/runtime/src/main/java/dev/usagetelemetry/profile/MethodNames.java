@@ -1,5 +1,6 @@
 package dev.usagetelemetry.profile;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -133,8 +134,10 @@ public final class MethodNames {
     if (method.contains("$")) {
       return true; // Scala compiles setters and += to names with a dollar sign.
     }
-    var words =
-        WORD.matcher(method).results().map(word -> word.group().toLowerCase(Locale.ROOT)).toList();
+    var words = new ArrayList<String>();
+    for (var word = WORD.matcher(method); word.find(); ) {
+      words.add(word.group().toLowerCase(Locale.ROOT));
+    }
     if (words.isEmpty()) {
       return false;
     }

@@ -3,8 +3,6 @@ package dev.usagetelemetry.profile;
 /** Thrown if a profile cannot be used. The message is one line that says what is wrong. */
 public final class ProfileException extends Exception {
 
-  private static final long serialVersionUID = 1;
-
   private final int line;
 
   /**

@@ -126,7 +126,7 @@ public final class ProfileReader {
                 "ownProperties",
                 PROPERTY,
                 "the name of a system property, such as example.home"),
-            new LogReader(fields).read(Keys.strings(keys.get("log"))),
+            LogReader.read(Keys.strings(keys.get("log")), fields),
             keys.isTrue("logReachesConsole"));
     return new Profile(
         header,
@@ -145,11 +145,9 @@ public final class ProfileReader {
   }
 
   private static Ids ids(Map<String, Profile.Entry> message, List<Expr> pseudonymKey) {
-    for (var entry : message.values()) {
-      for (var field : entry.all()) {
-        if (field.kind() instanceof FieldKind.Id || field.kind() instanceof FieldKind.Members) {
-          return pseudonymKey.isEmpty() ? Ids.PROCESS : Ids.PERIOD;
-        }
+    for (var field : Profile.fieldsOf(message).values()) {
+      if (field.kind() instanceof FieldKind.Id || field.kind() instanceof FieldKind.Members) {
+        return pseudonymKey.isEmpty() ? Ids.PROCESS : Ids.PERIOD;
       }
     }
     return Ids.NONE;
@@ -178,8 +176,7 @@ public final class ProfileReader {
     var word = keys.get("leaders");
     if (word == null) {
       return Optional.empty();
-    } else if (!(message.get("cluster") instanceof Profile.Section cluster
-        && cluster.fields().containsKey("nodeState"))) {
+    } else if (!Profile.fieldsOf(message).containsKey("cluster.nodeState")) {
       throw word.error("\"leaders\" needs the field cluster.nodeState, which tells who leads");
     }
     return Optional.of(
@@ -221,13 +218,9 @@ public final class ProfileReader {
   private static Map<String, String> purposes(Keys keys, Map<String, Profile.Entry> message)
       throws ProfileException {
     var purposes = new LinkedHashMap<String, String>();
+    var fields = Profile.fieldsOf(message);
     for (var purpose : Keys.object(keys.get("why")).entrySet()) {
-      var key = purpose.getKey().split("\\.", 2);
-      var entry = message.get(key[0]);
-      if (entry == null
-          || (key.length > 1
-              && !(entry instanceof Profile.Section section
-                  && section.fields().containsKey(key[1])))) {
+      if (!message.containsKey(purpose.getKey()) && !fields.containsKey(purpose.getKey())) {
         throw purpose.getValue().error("\"" + purpose.getKey() + "\" is not in the message");
       }
       purposes.put(purpose.getKey(), Keys.displayText("why", Keys.string(purpose.getValue())));

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadingFailed extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   private @Nullable String step;
   private boolean isWithheld;
 
@@ -64,7 +62,7 @@ public final class ReadingFailed extends RuntimeException {
     var frames = new ArrayList<StackTraceElement>();
     frames.add(new StackTraceElement(exception.getClass().getName(), "(thrown)", null, -1));
     frames.addAll(List.of(exception.getStackTrace()));
-    failed.setStackTrace(frames.toArray(StackTraceElement[]::new));
+    failed.setStackTrace(frames.toArray(new StackTraceElement[0]));
     return failed;
   }
 

@@ -197,7 +197,9 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
     if (dotted.matches()) {
       return Optional.of(new Value.Version(dotted.group(1)));
     }
-    return Optional.of(text).filter(RELEASE.asMatchPredicate()).map(Value.Version::new);
+    return RELEASE.matcher(text).matches()
+        ? Optional.of(new Value.Version(text))
+        : Optional.empty();
   }
 
   private static TimeSpan hours(long ticks) {

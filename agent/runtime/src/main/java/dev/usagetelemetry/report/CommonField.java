@@ -101,6 +101,6 @@ public record CommonField(String key, FieldType type, Precision upTo) {
         : Stream.concat(ALL.stream(), Arrays.stream(Fact.values()).map(CommonField::of))
             .filter(field -> field.upTo.compareTo(precision) < 0)
             .map(CommonField::key)
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(Collectors.toSet());
   }
 }

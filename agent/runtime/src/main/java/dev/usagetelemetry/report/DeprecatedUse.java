@@ -20,19 +20,8 @@ public record DeprecatedUse(String feature, String about, Deprecation deprecatio
   static List<DeprecatedUse> in(
       Map<String, Profile.Entry> entries, Map<String, MessagePart> values) {
     var found = new ArrayList<DeprecatedUse>();
-    entries.forEach(
-        (key, entry) -> {
-          var part = values.get(key);
-          if (entry instanceof Field field) {
-            add(key, field, part, found);
-          } else if (part instanceof MessagePart.Section section) {
-            ((Profile.Section) entry)
-                .fields()
-                .forEach(
-                    (name, field) ->
-                        add(key + "." + name, field, section.fields().get(name), found));
-          }
-        });
+    Profile.fieldsOf(entries)
+        .forEach((key, field) -> add(key, field, MessagePart.ofField(key, values), found));
     return found;
   }
 

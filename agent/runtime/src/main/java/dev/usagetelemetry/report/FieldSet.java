@@ -2,7 +2,6 @@ package dev.usagetelemetry.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.Precision;
@@ -39,9 +38,9 @@ public record FieldSet(Map<String, SentType> fields) {
   public static FieldSet of(
       Profile profile, Collection<Profile> components, Precision precision, Ids ids) {
     var fields = new TreeMap<String, SentType>();
-    profile.message().forEach((key, entry) -> add(key, entry, fields));
+    add(profile.message(), fields);
     for (var component : components) {
-      component.additionsTo(profile).forEach((key, entry) -> add(key, entry, fields));
+      add(component.additionsTo(profile), fields);
     }
     for (var common : CommonField.of(profile, components)) {
       fields.put(common.key(), new SentType(common.type(), Reduction.NONE));
@@ -89,7 +88,7 @@ public record FieldSet(Map<String, SentType> fields) {
     try {
       var stored = FieldSetFormat.write(fields, "\n");
       var hash = MessageDigest.getInstance("SHA-256").digest(stored.getBytes(UTF_8));
-      return HexFormat.of().formatHex(hash, 0, BYTES_OF_THE_NAME);
+      return HexFormat.of().formatHex(hash).substring(0, 2 * BYTES_OF_THE_NAME);
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException("Every Java platform has SHA-256", impossible);
     }
@@ -168,11 +167,8 @@ public record FieldSet(Map<String, SentType> fields) {
     return new FieldSet(FieldSetFormat.read(line.substring(line.indexOf(TAB) + 1), TAB));
   }
 
-  private static void add(String key, Profile.Entry entry, Map<String, SentType> to) {
-    if (entry instanceof Profile.Section section) {
-      section.fields().forEach((name, field) -> add(key + "." + name, field, to));
-    } else {
-      to.put(key, new SentType(FieldType.of((Field) entry), Reduction.NONE));
-    }
+  private static void add(Map<String, Profile.Entry> entries, Map<String, SentType> to) {
+    Profile.fieldsOf(entries)
+        .forEach((key, field) -> to.put(key, new SentType(FieldType.of(field), Reduction.NONE)));
   }
 }

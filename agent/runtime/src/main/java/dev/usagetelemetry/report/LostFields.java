@@ -29,25 +29,13 @@ final class LostFields {
       Map<String, MessagePart> parts,
       BiPredicate<String, Field> needsGoneObject) {
     var lost = new ArrayList<String>();
-    entries.forEach(
-        (key, entry) -> {
-          if (entry instanceof Profile.Section section) {
-            var present =
-                parts.get(key) instanceof MessagePart.Section read
-                    ? read.fields().keySet()
-                    : Set.<String>of();
-            section
-                .fields()
-                .forEach(
-                    (name, field) -> {
-                      if (!present.contains(name) && needsGoneObject.test(key, field)) {
-                        lost.add(key + "." + name);
-                      }
-                    });
-          } else if (!parts.containsKey(key) && needsGoneObject.test(key, (Field) entry)) {
-            lost.add(key);
-          }
-        });
+    for (var field : Profile.fieldsOf(entries).entrySet()) {
+      var key = field.getKey();
+      if (MessagePart.ofField(key, parts) == null
+          && needsGoneObject.test(key.split("\\.", 2)[0], field.getValue())) {
+        lost.add(key);
+      }
+    }
     lost.removeIf(name -> !named.add(name));
     return lost;
   }

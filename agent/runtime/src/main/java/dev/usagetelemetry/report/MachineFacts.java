@@ -14,6 +14,7 @@ import dev.usagetelemetry.model.Profile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ final class MachineFacts {
    *     directory
    */
   static MessagePart.Section near(@Nullable List<String> dataDirectories, List<Fact> asked) {
-    return near(dataDirectories, asked, System.getenv(), Path.of("/"));
+    return near(dataDirectories, asked, System.getenv(), Paths.get("/"));
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The value under one key of a message: a single {@link Value}, or an object of values. The
@@ -21,6 +22,13 @@ public sealed interface MessagePart
         MessagePart.Versions {
 
   <R> R accept(Visitor<R> visitor);
+
+  /** Returns the value of a field such as {@code cluster.nodeId}, or null if the parts lack it. */
+  static @Nullable MessagePart ofField(String key, Map<String, MessagePart> parts) {
+    var path = key.split("\\.", 2);
+    var part = parts.get(path[0]);
+    return path.length > 1 && part instanceof Section in ? in.fields().get(path[1]) : part;
+  }
 
   /** Has one method for each kind of part, so that the compiler finds an unhandled kind. */
   interface Visitor<R> {

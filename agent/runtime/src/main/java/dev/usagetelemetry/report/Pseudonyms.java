@@ -90,9 +90,9 @@ public final class Pseudonyms {
     try {
       var mac = Mac.getInstance(ALGORITHM);
       mac.init(key);
-      mac.update(ByteBuffer.allocate(Long.BYTES).putLong(period).flip());
+      mac.update(ByteBuffer.allocate(Long.BYTES).putLong(period).array());
       if (rotation.length > 0) {
-        mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(rotation.length).flip());
+        mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(rotation.length).array());
         mac.update(rotation);
       }
       return mac.doFinal(id.getBytes(UTF_8));

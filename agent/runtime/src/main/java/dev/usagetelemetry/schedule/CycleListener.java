@@ -38,8 +38,6 @@ public interface CycleListener {
   /** Thrown if a listener could not record a message. Its text has no path and can be logged. */
   final class NotRecorded extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     public NotRecorded(String why, Throwable cause) {
       super(why, cause);
     }

@@ -10,8 +10,6 @@ import dev.usagetelemetry.profile.ShownText;
  */
 public final class BadSetting extends Exception {
 
-  private static final long serialVersionUID = 1L;
-
   private final transient LogText line;
 
   /**

@@ -42,11 +42,10 @@ final class PolicyReader {
     Key.OPTIN
   };
 
-  private final Map<String, Statement> statements;
+  private final Map<String, Statement> statements = new LinkedHashMap<>();
   private final List<LogText> notes;
 
-  PolicyReader(Map<String, Statement> statements, List<LogText> notes) {
-    this.statements = statements;
+  private PolicyReader(List<LogText> notes) {
     this.notes = notes;
   }
 
@@ -56,7 +55,7 @@ final class PolicyReader {
    * @param notes receives a warning for each list item that can never match
    */
   static Policy read(File file, Origin origin, List<LogText> notes) throws BadSetting {
-    var reader = new PolicyReader(new LinkedHashMap<>(), notes);
+    var reader = new PolicyReader(notes);
     var named = new Statement("policy", file.getPath(), origin, Authority.FULL);
     for (var each : SettingsFile.read(named, Origin.Kind.POLICY_FILE, KEYS)) {
       var before = reader.statements.put(each.key(), each);

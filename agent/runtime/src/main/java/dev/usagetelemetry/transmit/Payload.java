@@ -44,13 +44,9 @@ public record Payload(
     headers = List.copyOf(headers);
   }
 
-  public Payload(Format format, String json, List<HeaderField> headers) {
-    this(format, "", json, headers, UUID.randomUUID(), false, null);
-  }
-
   /** Creates a payload of plain JSON, for a message that is only logged. */
   public Payload(String message) {
-    this(Format.JSON, message, List.of());
+    this(Format.JSON, "", message, List.of(), UUID.randomUUID(), false, null);
   }
 
   /**

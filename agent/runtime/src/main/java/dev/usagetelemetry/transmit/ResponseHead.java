@@ -93,7 +93,8 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
   private static ResponseHead headIn(ByteArrayOutputStream read, boolean whole)
       throws SendingException {
-    String text = read.toString(StandardCharsets.ISO_8859_1).replaceAll("\r?\n[ \t]+", " ");
+    String text =
+        new String(read.toByteArray(), StandardCharsets.ISO_8859_1).replaceAll("\r?\n[ \t]+", " ");
     List<String> lines = List.of(text.split("\r?\n", -1));
     return new ResponseHead(statusIn(lines.get(0)), lines, whole);
   }

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 final class SendingException extends IOException {
 
-  private static final long serialVersionUID = 1L;
-
   private final Kind kind;
   private final int status;
 

@@ -8,41 +8,32 @@ import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.schedule.CycleListener;
 import java.io.File;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Supplies the evidence of consent for an entry in the ledger (the local record of messages). It
  * lists the opt-out variables anew for each message, since a product that starts later adds its
  * own.
  */
-final class LedgerEvidence implements Function<Consent, Entry.Evidence> {
+final class LedgerEvidence {
 
-  private final AgentContext context;
-  private final ServerMessageSender sender;
-  private final ProfileHeader header;
-
-  private LedgerEvidence(AgentContext context, ServerMessageSender sender, ProfileHeader header) {
-    this.context = context;
-    this.sender = sender;
-    this.header = header;
-  }
+  private LedgerEvidence() {}
 
   static CycleListener recorder(
       File file, AgentContext context, ServerMessageSender sender, ProfileHeader header) {
     return new LedgerRecorder(
         new Ledger(file.toPath()),
         header.id(),
-        new LedgerEvidence(context, sender, header),
+        consent -> of(consent, sender.fields(), context.consent().optOutVariables(header)),
         Clock.systemUTC());
   }
 
-  @Override
-  public Entry.Evidence apply(Consent consent) {
+  private static Entry.Evidence of(Consent consent, String fields, Collection<String> optOuts) {
     return new Entry.Evidence(
         consent.describe(),
-        sender.fields(),
+        fields,
         consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
-        List.copyOf(context.consent().optOutVariables(header)));
+        List.copyOf(optOuts));
   }
 }

@@ -24,14 +24,12 @@ final class ProfilesLogger implements LogRoute {
     this.path = path;
   }
 
-  private static final class Line implements LogCall {
+  private final class Line implements LogCall {
 
-    private final ProfilesLogger route;
     private final Object logger;
     private final String text;
 
-    Line(ProfilesLogger route, Object logger, String text) {
-      this.route = route;
+    Line(Object logger, String text) {
       this.logger = logger;
       this.text = text;
     }
@@ -48,14 +46,14 @@ final class ProfilesLogger implements LogRoute {
 
     @Override
     public boolean write() {
-      return route.readings().log(logger, text);
+      return readings().log(logger, text);
     }
   }
 
   @Override
   public @Nullable LogCall line(ServerClasses classes, String text) {
     var found = readings().logger(path);
-    return found == null ? null : new Line(this, found, text);
+    return found == null ? null : new Line(found, text);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.usagetelemetry.transmit.Failure.Kind;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsPartialSuccess;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(Wait.TIMEOUT_SECONDS)
 class OtlpResponseTest {
 
-  private static final Sending RECORD = Sending.of(new Payload(Format.OTLP, "{}", List.of()));
+  private static final Sending RECORD =
+      Sending.of(new Payload(Format.OTLP, "", "{}", List.of(), UUID.randomUUID(), false, null));
 
   @Test
   void a_rejected_record_counts_as_failed_and_is_not_sent_again() throws Exception {

@@ -8,6 +8,7 @@ import dev.usagetelemetry.model.Format;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,8 @@ class TransmissionTest {
           """)
   void a_status_decides_whether_a_message_is_sent_again(
       Format format, String statuses, String verdict) throws Exception {
-    var sending = Sending.of(new Payload(format, "{}", List.of()));
+    var sending =
+        Sending.of(new Payload(format, "", "{}", List.of(), UUID.randomUUID(), false, null));
     for (var status : statuses.split(" ", -1)) {
       assertThat(sending.answeredBy("HTTP/1.1 " + status + " Text\r\n\r\n"))
           .isEqualTo(

@@ -42,8 +42,8 @@ final class BrandedJar {
 
   private final String properties;
   private final boolean decidesWhatAServerIs;
-  private final Map<String, byte[]> files;
-  private final Map<String, Profile> addedProfiles;
+  private final Map<String, byte[]> files = new LinkedHashMap<>();
+  private final Map<String, Profile> addedProfiles = new LinkedHashMap<>();
 
   /**
    * Collects the contents of the jar.
@@ -52,19 +52,9 @@ final class BrandedJar {
    * @param decidesWhatAServerIs whether the settings can make any JVM count as a server, so that
    *     the agent must start in every JVM
    */
-  BrandedJar(
-      String properties,
-      boolean decidesWhatAServerIs,
-      Map<String, byte[]> files,
-      Map<String, Profile> addedProfiles) {
+  BrandedJar(String properties, boolean decidesWhatAServerIs) {
     this.properties = properties;
     this.decidesWhatAServerIs = decidesWhatAServerIs;
-    this.files = files;
-    this.addedProfiles = addedProfiles;
-  }
-
-  BrandedJar(String properties, boolean decidesWhatAServerIs) {
-    this(properties, decidesWhatAServerIs, new LinkedHashMap<>(), new LinkedHashMap<>());
   }
 
   /** Adds a profile with its JSON text. It replaces a built-in profile with the same id. */
@@ -117,13 +107,7 @@ final class BrandedJar {
   }
 
   static boolean isSignature(String name) {
-    var upper = name.toUpperCase(Locale.ROOT);
-    return upper.startsWith("META-INF/")
-        && (upper.endsWith(".SF")
-            || upper.endsWith(".RSA")
-            || upper.endsWith(".DSA")
-            || upper.endsWith(".EC")
-            || upper.startsWith("META-INF/SIG-"));
+    return name.toUpperCase(Locale.ROOT).matches("META-INF/(SIG-.*|.*\\.(SF|RSA|DSA|EC))");
   }
 
   private static void put(JarOutputStream out, String name, long time, byte[] content)

@@ -18,12 +18,11 @@ final class CaptureCheck {
 
   private final Versions versions;
   private final CommonCauses causes;
-  private final List<Finding> findings;
+  private final List<Finding> findings = new ArrayList<>();
 
-  private CaptureCheck(Versions versions, CommonCauses causes, List<Finding> findings) {
+  private CaptureCheck(Versions versions, CommonCauses causes) {
     this.versions = versions;
     this.causes = causes;
-    this.findings = findings;
   }
 
   /**
@@ -31,7 +30,7 @@ final class CaptureCheck {
    * version has goes to {@code causes} instead, so that its fields are not reported one by one.
    */
   static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
-    var check = new CaptureCheck(versions, causes, new ArrayList<>());
+    var check = new CaptureCheck(versions, causes);
     var bySlot = new LinkedHashMap<String, List<Hook>>();
     for (var hook : profile.hooks()) {
       if (hook.effect() == Hook.Effect.DROP) {

@@ -16,30 +16,24 @@ import java.util.List;
  */
 final class ForbiddenSteps {
 
-  private final List<Finding> findings;
+  private final List<Finding> findings = new ArrayList<>();
 
-  private ForbiddenSteps(List<Finding> findings) {
-    this.findings = findings;
-  }
+  private ForbiddenSteps() {}
 
   static List<Finding> in(Profile profile) {
-    var steps = new ForbiddenSteps(new ArrayList<>());
+    var steps = new ForbiddenSteps();
     profile.lets().forEach((name, let) -> steps.search("let." + name, let));
     steps.search("pseudonymKey", profile.pseudonymKey());
     steps.search("dataDirectory", profile.dataDirectory());
     steps.search("optOut", profile.optOut());
-    profile.message().forEach((key, entry) -> steps.search("message." + key, entry));
+    Profile.fieldsOf(profile.message()).forEach((key, it) -> steps.search("message." + key, it));
     return steps.findings;
   }
 
-  private void search(String where, Profile.Entry entry) {
-    if (entry instanceof Field field) {
-      search(where, field.source().expressions());
-      if (field.kind() instanceof FieldKind.OfElements kind) {
-        kind.readFromEach().forEach(each -> search(where, each.expressions()));
-      }
-    } else if (entry instanceof Profile.Section section) {
-      section.fields().forEach((key, field) -> search(where + "." + key, field));
+  private void search(String where, Field field) {
+    search(where, field.source().expressions());
+    if (field.kind() instanceof FieldKind.OfElements kind) {
+      kind.readFromEach().forEach(each -> search(where, each));
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.resolve.Finding;
-import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
@@ -24,8 +23,9 @@ final class IdKeys {
   private IdKeys() {}
 
   static List<Finding> notes(Profile profile) {
-    var ids = new ArrayList<String>();
-    profile.message().forEach((key, entry) -> add(key, entry, ids));
+    var fields = Profile.fieldsOf(profile.message());
+    fields.values().removeIf(field -> !(field.kind() instanceof FieldKind.Id));
+    var ids = new ArrayList<>(fields.keySet());
     if (ids.isEmpty() || profile.rank() == Profile.Rank.COMPONENT) {
       return List.of();
     } else if (!ids.contains(NODE)) {
@@ -48,13 +48,5 @@ final class IdKeys {
 
   private static List<Finding> note(String key, String what) {
     return List.of(Finding.note("message." + key, "the collector tells " + what));
-  }
-
-  private static void add(String key, Profile.Entry entry, List<String> ids) {
-    if (entry instanceof Profile.Section section) {
-      section.fields().forEach((name, field) -> add(key + "." + name, field, ids));
-    } else if (entry instanceof Field field && field.kind() instanceof FieldKind.Id) {
-      ids.add(key);
-    }
   }
 }

@@ -94,18 +94,8 @@ public final class ProfileCheck {
       checkText(
           "dataDirectory", "directory", profile.dataDirectory(), MeaningfulText::mayBeDirectories);
       checkLoggers();
-      if (!profile.optOut().isEmpty()) {
-        checkOptOut(profile.optOut());
-      }
-      for (var entry : profile.message().entrySet()) {
-        if (entry.getValue() instanceof Field field) {
-          checkField("message." + entry.getKey(), field);
-        } else {
-          ((Profile.Section) entry.getValue())
-              .fields()
-              .forEach((key, field) -> checkField("message." + entry.getKey() + "." + key, field));
-        }
-      }
+      checkOptOut(profile.optOut());
+      Profile.fieldsOf(profile.message()).forEach((key, it) -> checkField("message." + key, it));
     }
     noteFirstCapturesInOptOut();
     var all = new ArrayList<>(causes.findings());

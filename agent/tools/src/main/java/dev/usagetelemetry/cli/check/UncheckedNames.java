@@ -1,7 +1,7 @@
 package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.StringConstants;
+import dev.usagetelemetry.cli.classfile.ConstantPool;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Expr;
 import java.util.ArrayList;
@@ -43,7 +43,12 @@ final class UncheckedNames {
 
   List<Finding> notes(List<ClassFiles> versions) {
     var unknown = new HashSet<>(keys.stream().map(Key::text).toList());
-    versions.forEach(classes -> unknown.removeAll(StringConstants.among(unknown, classes)));
+    for (var classes : versions) {
+      for (var names = classes.names().iterator(); names.hasNext() && !unknown.isEmpty(); ) {
+        ConstantPool.stringsIn(classes.classFile(names.next()).orElseThrow())
+            .forEach(unknown::remove);
+      }
+    }
     var notes = new ArrayList<>(beans);
     for (var key : keys) {
       if (unknown.contains(key.text())) {

@@ -80,11 +80,7 @@ final class Versions {
   }
 
   List<String> without(Expr expr) {
-    return matching(resolver -> isMissing(resolver, expr));
-  }
-
-  static boolean isMissing(TypeResolver resolver, Expr expr) {
-    return resolver.resolve(expr) instanceof Missing;
+    return matching(resolver -> resolver.resolve(expr) instanceof Missing);
   }
 
   /**

@@ -107,7 +107,7 @@ public final class ClassFiles {
    * its annotations. The set is empty for any other class.
    */
   public Set<String> mentionedBy(String name) {
-    return has(name) ? read(name, MentionedClasses::in).orElseThrow() : Set.of();
+    return has(name) ? read(name, ConstantPool::classesIn).orElseThrow() : Set.of();
   }
 
   /** Returns whether a class exists, and is neither abstract nor an interface. */
@@ -223,18 +223,12 @@ public final class ClassFiles {
   }
 
   private List<ClassShape> lookUpwards(String name) {
-    var found = new ArrayList<ClassShape>();
-    var seen = new HashSet<String>();
-    var waiting = new ArrayList<>(List.of(name));
-    for (var i = 0; i < waiting.size(); i++) {
-      if (seen.add(waiting.get(i))) {
-        find(waiting.get(i))
-            .ifPresent(
-                shape -> {
-                  found.add(shape);
-                  waiting.addAll(shape.supers());
-                });
-      }
+    var found = new ArrayList<>(find(name).stream().toList());
+    var seen = new HashSet<>(Set.of(name));
+    for (var i = 0; i < found.size(); i++) {
+      found.get(i).supers().stream()
+          .filter(seen::add)
+          .forEach(it -> find(it).ifPresent(found::add));
     }
     return found;
   }

@@ -83,14 +83,14 @@ public record ClassShape(
 
   static ClassShape read(byte[] classFile) {
     var reader = new Reader();
-    new ClassReader(classFile)
-        .accept(reader, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    var header = new ClassReader(classFile);
+    header.accept(reader, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     return new ClassShape(
-        reader.name,
-        reader.isInterface,
+        header.getClassName().replace('/', '.'),
+        (header.getAccess() & Opcodes.ACC_INTERFACE) != 0,
         reader.annotations,
         reader.formals,
-        reader.supers,
+        supersIn(classFile),
         reader.fields,
         reader.staticFields,
         reader.constants,
@@ -98,11 +98,8 @@ public record ClassShape(
   }
 
   private static final class Reader extends ClassVisitor {
-    private String name = "";
-    private boolean isInterface;
     private final List<String> annotations = new ArrayList<>();
     private final List<String> formals = new ArrayList<>();
-    private final List<String> supers = new ArrayList<>();
     private final Map<String, String> fields = new LinkedHashMap<>();
     private final Set<String> staticFields = new HashSet<>();
     private final List<String> constants = new ArrayList<>();
@@ -120,16 +117,6 @@ public record ClassShape(
         @Nullable String signature,
         @Nullable String superName,
         String @Nullable [] interfaces) {
-      this.name = name.replace('/', '.');
-      this.isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
-      if (superName != null) {
-        supers.add(superName.replace('/', '.'));
-      }
-      if (interfaces != null) {
-        for (var each : interfaces) {
-          supers.add(each.replace('/', '.'));
-        }
-      }
       if (signature != null) {
         formals.addAll(Signature.parameters(signature));
       }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Finds the types of the fields, methods and elements that a profile can read from a value of a
@@ -220,16 +221,12 @@ public final class DeclaredMembers {
     return several;
   }
 
-  private interface Search {
-    Set<JavaType> in(ClassShape shape);
-  }
-
-  private Set<JavaType> anywhere(JavaType of, Search search) {
+  private Set<JavaType> anywhere(JavaType of, Function<ClassShape, Set<JavaType>> search) {
     if (of.isUnknown()) {
       return Set.of(JavaType.UNKNOWN);
     }
     for (var shape : classes.withSupers(of.name())) {
-      var here = search.in(shape);
+      var here = search.apply(shape);
       if (!here.isEmpty()) {
         return here;
       }
@@ -237,7 +234,7 @@ public final class DeclaredMembers {
     var below = new LinkedHashSet<JavaType>();
     for (var subtype : classes.subtypesOf(of.name())) {
       for (var shape : classes.withSupers(subtype)) {
-        below.addAll(search.in(shape));
+        below.addAll(search.apply(shape));
       }
     }
     return below.isEmpty() && isOpen(of) ? Set.of(JavaType.UNKNOWN) : below;

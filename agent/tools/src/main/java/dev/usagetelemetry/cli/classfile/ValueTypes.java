@@ -3,7 +3,9 @@ package dev.usagetelemetry.cli.classfile;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
 import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
+import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.profile.ExprText;
 import java.util.List;
 import java.util.Set;
@@ -63,69 +65,30 @@ public final class ValueTypes {
     } else if (type.name().equals("void") || type.equals(JavaType.MADE_OF_TEXT)) {
       return false;
     }
-    return kind.accept(new Fits(type));
+    return kind.sentAs(Field.Span.NOW)
+        .match(plain -> fitsPlain(plain, type), list -> fitsListed(list, type), foreign -> false);
   }
 
-  private final class Fits implements FieldKind.Visitor<Boolean> {
-    private final JavaType type;
+  private boolean fitsPlain(FieldType.Plain field, JavaType type) {
+    return switch (field) {
+      case WHOLE, USES, PEAK -> isNumber(type);
+      case COUNT -> !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
+      case FLAG -> isFlag(type);
+      case VERSION, PSEUDONYM -> true;
+      case VERSION_TALLY -> hasElements(type);
+      case TIME_SPAN, ARCHITECTURE, COMPONENTS, RANDOM_ID -> false; // Only the agent adds these.
+    };
+  }
 
-    Fits(JavaType type) {
-      this.type = type;
-    }
+  private boolean fitsListed(FieldType.Listed field, JavaType type) {
+    return switch (field.listing()) {
+      case TOKEN -> true;
+      case TALLY, USE_TALLY, VERSIONS, MEMBERS -> hasElements(type);
+    };
+  }
 
-    @Override
-    public Boolean whole(FieldKind.Whole kind) {
-      return isNumber(type);
-    }
-
-    @Override
-    public Boolean count(FieldKind.Count kind) {
-      return !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
-    }
-
-    @Override
-    public Boolean flag(FieldKind.Flag kind) {
-      return isFlag(type);
-    }
-
-    @Override
-    public Boolean version(FieldKind.Version kind) {
-      return true;
-    }
-
-    @Override
-    public Boolean id(FieldKind.Id kind) {
-      return true;
-    }
-
-    @Override
-    public Boolean token(FieldKind.Token kind) {
-      return true;
-    }
-
-    @Override
-    public Boolean tally(FieldKind.Tally kind) {
-      return hasElements();
-    }
-
-    @Override
-    public Boolean versionTally(FieldKind.VersionTally kind) {
-      return hasElements();
-    }
-
-    @Override
-    public Boolean versions(FieldKind.Versions kind) {
-      return hasElements();
-    }
-
-    @Override
-    public Boolean members(FieldKind.Members kind) {
-      return hasElements();
-    }
-
-    private boolean hasElements() {
-      return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type);
-    }
+  private boolean hasElements(JavaType type) {
+    return !isText(type) && !isFlag(type) && !isNumber(type) && mayHold(type);
   }
 
   /**

@@ -4,8 +4,8 @@ import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.model.Deprecation;
 import dev.usagetelemetry.model.Field;
-import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.FieldType;
+import dev.usagetelemetry.model.FieldType.Foreign;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.CommonField;
@@ -202,88 +202,45 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
 
   static List<Entry> entries(Profile profile, Map<String, ? extends Profile.Entry> fields) {
     var entries = new ArrayList<Entry>();
-    fields.forEach((key, entry) -> add(profile, key, entry, entries));
+    Profile.fieldsOf(fields).forEach((key, field) -> entries.add(entry(profile, key, field)));
     return entries;
   }
 
-  private static void add(Profile profile, String key, Profile.Entry entry, List<Entry> to) {
-    if (entry instanceof Field field) {
-      to.add(
-          new Entry(
-              key,
-              FieldType.of(field),
-              field.unit(),
-              field.kind().accept(new Sample(key)),
-              field.about().isEmpty() ? STANDARD_MEANINGS.path(key).asString("") : field.about(),
-              profile.purposeOf(key),
-              field.deprecations()));
-    } else {
-      for (Map.Entry<String, Field> each : ((Profile.Section) entry).fields().entrySet()) {
-        add(profile, key + "." + each.getKey(), each.getValue(), to);
-      }
-    }
+  private static Entry entry(Profile profile, String key, Field field) {
+    return new Entry(
+        key,
+        FieldType.of(field),
+        field.unit(),
+        sample(key, FieldType.of(field)),
+        field.about().isEmpty() ? STANDARD_MEANINGS.path(key).asString("") : field.about(),
+        profile.purposeOf(key),
+        field.deprecations());
   }
 
   /** Makes up an example value for a field of each kind. */
-  private static final class Sample implements FieldKind.Visitor<String> {
-    private final String key;
-
-    Sample(String key) {
-      this.key = key;
-    }
-
-    @Override
-    public String whole(FieldKind.Whole kind) {
-      return "3";
-    }
-
-    @Override
-    public String count(FieldKind.Count kind) {
-      return "3";
-    }
-
-    @Override
-    public String flag(FieldKind.Flag kind) {
-      return "true";
-    }
-
-    @Override
-    public String version(FieldKind.Version kind) {
-      return key.equals("tag") ? "1156b2752aaa28ea" : "1.2.3";
-    }
-
-    @Override
-    public String id(FieldKind.Id kind) {
-      return SAMPLE_ID;
-    }
-
-    @Override
-    public String token(FieldKind.Token kind) {
-      return first(kind.vocabulary());
-    }
-
-    @Override
-    public String tally(FieldKind.Tally kind) {
-      return "{\"" + first(kind.vocabulary()) + "\": 3}";
-    }
-
-    @Override
-    public String versionTally(FieldKind.VersionTally kind) {
-      return "{\"1.2.3\": 3}";
-    }
-
-    @Override
-    public String versions(FieldKind.Versions kind) {
-      return "{\"" + first(kind.vocabulary()) + "\": \"1.2.3\"}";
-    }
-
-    @Override
-    public String members(FieldKind.Members kind) {
-      return "{\"" + SAMPLE_ID + "\": \"" + first(kind.vocabulary()) + "\"}";
-    }
+  private static String sample(String key, FieldType type) {
+    return type.match(plain -> plainSample(key, plain), Dictionary::listedSample, Foreign::code);
   }
 
-  private static String first(Field.Vocabulary vocabulary) {
-    return vocabulary.all().iterator().next();
+  private static String plainSample(String key, FieldType.Plain type) {
+    return switch (type) {
+      case WHOLE, COUNT, USES, PEAK -> "3";
+      case FLAG -> "true";
+      case VERSION -> key.equals("tag") ? "1156b2752aaa28ea" : "1.2.3";
+      case PSEUDONYM -> SAMPLE_ID;
+      case VERSION_TALLY -> "{\"1.2.3\": 3}";
+      case TIME_SPAN, ARCHITECTURE, COMPONENTS, RANDOM_ID ->
+          throw new IllegalArgumentException("no profile declares a field of " + type);
+    };
+  }
+
+  private static String listedSample(FieldType.Listed type) {
+    var token = type.tokens().get(0);
+    return switch (type.listing()) {
+      case TOKEN -> token;
+      case TALLY, USE_TALLY -> "{\"" + token + "\": 3}";
+      case VERSIONS -> "{\"" + token + "\": \"1.2.3\"}";
+      case MEMBERS -> "{\"" + SAMPLE_ID + "\": \"" + token + "\"}";
+    };
   }
 }

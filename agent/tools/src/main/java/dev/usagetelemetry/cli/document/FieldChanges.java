@@ -59,23 +59,17 @@ record FieldChanges(FieldSet old, FieldSet now) {
 
   List<Change> all() {
     var all = new ArrayList<Change>();
-    now.fields()
-        .forEach(
-            (key, type) -> {
-              var before = old.fields().get(key);
-              if (before == null) {
-                all.add(
-                    new Change(
-                        Kind.ADDED, List.of(), key, " (%s)".formatted(TypeDescriptions.of(type))));
-              } else if (!before.equals(type)) {
-                all.add(
-                    new Change(
-                        Kind.CHANGED,
-                        ways(before, type),
-                        key,
-                        " (%s)".formatted(change(before, type))));
-              }
-            });
+    for (var field : now.fields().entrySet()) {
+      var key = field.getKey();
+      var type = field.getValue();
+      var before = old.fields().get(key);
+      if (before == null) {
+        all.add(new Change(Kind.ADDED, List.of(), key, " (" + TypeDescriptions.of(type) + ")"));
+      } else if (!before.equals(type)) {
+        var detail = " (" + change(before, type) + ")";
+        all.add(new Change(Kind.CHANGED, ways(before, type), key, detail));
+      }
+    }
     for (var key : old.fields().keySet()) {
       if (!now.fields().containsKey(key)) {
         all.add(new Change(Kind.REMOVED, List.of(), key, ""));

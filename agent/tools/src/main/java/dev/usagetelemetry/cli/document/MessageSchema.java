@@ -87,19 +87,10 @@ public final class MessageSchema {
         .flatMap(each -> each.entries().stream())
         .forEach(entry -> units.put(entry.key(), entry.unit()));
     var schema = new MessageSchema();
-    earlier
-        .fields()
-        .forEach(
-            (key, sent) ->
-                schema.add(
-                    new Entry(
-                        key,
-                        sent.type(),
-                        units.getOrDefault(key, Field.Unit.NONE),
-                        "",
-                        "",
-                        "",
-                        List.of())));
+    for (var field : earlier.fields().entrySet()) {
+      var unit = units.getOrDefault(field.getKey(), Field.Unit.NONE);
+      schema.add(new Entry(field.getKey(), field.getValue().type(), unit, "", "", "", List.of()));
+    }
     return printed(closed(object(), schema.properties));
   }
 
@@ -192,15 +183,8 @@ public final class MessageSchema {
       case TALLY -> byToken(tokens, Plain.COUNT);
       case USE_TALLY -> note(byToken(tokens, Plain.COUNT), "counts=uses");
       case VERSIONS -> byToken(tokens, Plain.VERSION);
-      case MEMBERS -> byPseudonym(tokens);
+      case MEMBERS -> open(type("object"), StringShape.UUID, oneOf(tokens));
     };
-  }
-
-  private static ObjectNode byPseudonym(List<String> tokens) {
-    var states = type("object");
-    states.set("propertyNames", text(StringShape.UUID));
-    states.set("additionalProperties", oneOf(tokens));
-    return states;
   }
 
   private static ObjectNode plain(Plain plain) {
@@ -209,13 +193,20 @@ public final class MessageSchema {
       case COUNT -> type("integer").put("minimum", 0);
       case USES -> note(schema(Plain.COUNT), "counts=uses");
       case PEAK -> note(schema(Plain.COUNT), "counts=peak");
-      case VERSION_TALLY -> byVersion();
+      case VERSION_TALLY ->
+          open(type("object"), StringShape.VERSION, schema(Plain.COUNT))
+              .put("maxProperties", MessagePart.VersionTally.MAX_SIZE);
       case FLAG -> type("boolean");
       case VERSION -> text(StringShape.VERSION);
       case PSEUDONYM, RANDOM_ID -> text(StringShape.UUID);
       case TIME_SPAN -> text(StringShape.TIME_SPAN);
       case ARCHITECTURE -> text(StringShape.TOKEN);
-      case COMPONENTS -> components();
+      case COMPONENTS ->
+          open(
+              type("object")
+                  .put("description", "Components inside the server that have their own profile"),
+              StringShape.KEY,
+              text(StringShape.VERSION));
     };
   }
 
@@ -236,24 +227,14 @@ public final class MessageSchema {
     return closed(object(), values);
   }
 
-  private static ObjectNode byVersion() {
-    var schema = type("object");
-    schema.set("propertyNames", text(StringShape.VERSION));
-    schema.set("additionalProperties", schema(Plain.COUNT));
-    return schema.put("maxProperties", MessagePart.VersionTally.MAX_SIZE);
+  /** Makes a schema describe an object with any keys of this shape. */
+  private static ObjectNode open(ObjectNode schema, StringShape keys, ObjectNode values) {
+    return schema.set("propertyNames", text(keys)).set("additionalProperties", values);
   }
 
   private static ObjectNode oneOf(List<String> names) {
     var schema = object();
     names.forEach(schema.putArray("enum")::add);
-    return schema;
-  }
-
-  private static ObjectNode components() {
-    var schema = type("object");
-    schema.put("description", "Components inside the server that have their own profile");
-    schema.set("propertyNames", text(StringShape.KEY));
-    schema.set("additionalProperties", text(StringShape.VERSION));
     return schema;
   }
 

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds the fields that an older jar or an older profile file could send. For a jar, it runs that
@@ -99,11 +100,8 @@ public final class OldFields {
    * followed by that jar's {@code own} sets. An operator's opt-in may name such an older set.
    */
   public static String history(File file, Collection<String> own) throws IOException {
-    var lines = new StringBuilder(text(file, HISTORY));
-    for (var line : own) {
-      lines.append(line).append('\n');
-    }
-    return lines.toString();
+    return text(file, HISTORY)
+        + own.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
   static String text(File file, String name) throws IOException {

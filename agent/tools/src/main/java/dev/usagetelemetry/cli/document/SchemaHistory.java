@@ -8,7 +8,6 @@ import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.FieldSet;
 import java.io.File;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,11 +85,8 @@ public final class SchemaHistory {
    * newest release first.
    */
   static List<FieldChanges> changes(String id, FieldSet now) {
-    var changes = new ArrayList<FieldChanges>();
-    for (var line : baked(id).path(FIELDS)) {
-      changes.add(new FieldChanges(FieldSet.of(line.asString()), now));
-    }
-    return changes;
+    var lines = baked(id).path(FIELDS).valueStream().map(JsonNode::asString);
+    return lines.map(line -> new FieldChanges(FieldSet.of(line), now)).toList();
   }
 
   static String ofThisJar(Profile profile) {

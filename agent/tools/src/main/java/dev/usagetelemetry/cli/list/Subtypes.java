@@ -20,14 +20,10 @@ final class Subtypes {
     names.add(scope.subject());
     var listed = new ArrayList<Listed>();
     for (var name : names) {
-      if (scope.has(name) && classes.names().contains(name)) {
-        classes
-            .code(name)
-            .filter(Subtypes::isNamedAndConcrete)
-            .map(
-                code ->
-                    new Listed(name, Listed.simpleName(name), List.of(name), isDeprecated(code)))
-            .ifPresent(listed::add);
+      var code = scope.has(name) && classes.has(name) ? classes.code(name).orElse(null) : null;
+      if (code != null && isNamedAndConcrete(code)) {
+        var isDeprecated = code.is(Opcodes.ACC_DEPRECATED);
+        listed.add(new Listed(name, Listed.simpleName(name), List.of(name), isDeprecated));
       }
     }
     return listed;
@@ -36,9 +32,5 @@ final class Subtypes {
   private static boolean isNamedAndConcrete(ClassCode code) {
     return !code.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_INTERFACE | Opcodes.ACC_SYNTHETIC)
         && !code.isLocal();
-  }
-
-  private static boolean isDeprecated(ClassCode code) {
-    return code.is(Opcodes.ACC_DEPRECATED);
   }
 }

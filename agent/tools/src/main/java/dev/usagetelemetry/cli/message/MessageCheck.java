@@ -92,13 +92,12 @@ final class MessageCheck {
   }
 
   private static void checkValue(String key, JsonNode value) throws NotAMessage {
-    var fits = value.isString() ? StringShape.fitsAnyValue(value.stringValue()) : isScalar(value);
+    var fits =
+        value.isString()
+            ? StringShape.fitsAnyValue(value.stringValue())
+            : value.isNumber() || value.isBoolean();
     requireShape(
         fits, "the value of \"" + key + "\"", "a number, boolean, version, name, UUID or time");
-  }
-
-  private static boolean isScalar(JsonNode value) {
-    return value.isNumber() || value.isBoolean();
   }
 
   private static void requireShape(boolean fits, String what, String expected) throws NotAMessage {
@@ -112,8 +111,6 @@ final class MessageCheck {
    * the sender.
    */
   static final class NotAMessage extends Exception {
-
-    private static final long serialVersionUID = 1L;
 
     NotAMessage(String reason) {
       super(reason);

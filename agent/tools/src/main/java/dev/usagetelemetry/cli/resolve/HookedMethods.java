@@ -221,16 +221,12 @@ public final class HookedMethods {
 
   private Set<JavaType> typesAt(Hook hook, Taken taken, Method method) {
     var types = value(hook, taken, method).map(Set::of).orElse(Set.of());
-    for (var field : taken.fields().isEmpty() ? List.<String>of() : names(taken)) {
+    for (var field : taken.fields().isEmpty() ? new String[0] : taken.fields().split("\\.", -1)) {
       var next = new LinkedHashSet<JavaType>();
       types.forEach(type -> next.addAll(members.field(type, field)));
       types = next;
     }
     return types;
-  }
-
-  private static List<String> names(Taken taken) {
-    return List.of(taken.fields().split("\\.", -1));
   }
 
   /**

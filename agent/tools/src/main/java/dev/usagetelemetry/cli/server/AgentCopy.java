@@ -28,7 +28,11 @@ enum AgentCopy {
   UNREADABLE;
 
   /** A jar entry that every release of this agent has. */
-  static final String PREMAIN = "dev/usagetelemetry/entry/Premain.class";
+  private static final String PREMAIN = "dev/usagetelemetry/entry/Premain.class";
+
+  boolean isThisAgent() {
+    return this == KNOWS_THE_MARK || this == IGNORES_THE_MARK;
+  }
 
   /**
    * Returns whether a jar is this agent and obeys an opt-out in Linux's {@code coredump_filter}. It

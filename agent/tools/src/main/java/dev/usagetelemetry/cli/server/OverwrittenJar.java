@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.jar.JarFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -36,7 +35,7 @@ final class OverwrittenJar {
             && Files.getLastModifiedTime(file)
                 .toInstant()
                 .isAfter(started.get().plus(START_TIME_MARGIN))
-            && isAgent(file)) {
+            && AgentCopy.in(file).isThisAgent()) {
           return true;
         }
       }
@@ -44,14 +43,6 @@ final class OverwrittenJar {
       // Without /proc we cannot tell, so assume that the jar is intact.
     }
     return false;
-  }
-
-  private static boolean isAgent(Path file) {
-    try (var jar = new JarFile(file.toFile(), false)) {
-      return jar.getEntry(AgentCopy.PREMAIN) != null;
-    } catch (IOException noJarAnyMore) {
-      return false;
-    }
   }
 
   static JsonNode answer() {

@@ -173,7 +173,7 @@ record StartedJvm(
   }
 
   boolean hasAgent() {
-    return agents.contains(AgentCopy.KNOWS_THE_MARK) || agents.contains(AgentCopy.IGNORES_THE_MARK);
+    return agents.stream().anyMatch(AgentCopy::isThisAgent);
   }
 
   /**

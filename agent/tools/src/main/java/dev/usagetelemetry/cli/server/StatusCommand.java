@@ -38,10 +38,7 @@ public final class StatusCommand extends AskingCommand {
     line("Opt in", answer.at("/renewal").asString(""));
     var endpoint = answer.at("/endpoint").asString();
     line("Endpoint", isOptedOut && endpoint.isEmpty() ? "none in use" : orNone(endpoint));
-    var service = answer.at("/service").asString("");
-    if (!service.isEmpty()) {
-      line("Service", service);
-    }
+    line("Service", answer.at("/service").asString(""));
     var last = answer.at("/lastReport").asString();
     line("Last", last.isEmpty() ? "none yet" : last + ", " + answer.at("/lastOutcome").asString());
     line("Next", orNone(answer.at("/nextReport").asString()));
