@@ -86,6 +86,7 @@ class GuideWithOtherServersIT {
     return block.isCommand()
         && !VendorsGuideIT.isTheBuild(block)
         && !block.text().contains(Terminal.RECEIVER)
+        && !block.text().contains("PID")
         && !block.text().contains("-javaagent:");
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Profiles without a start, above all the Spring Boot profile of the guide for vendors. All
+ * Profiles without a start, above all the Spring Boot profile of the profile reference. All
  * programs with a framework share one class path, as they might on one image.
  */
 @Tag("full")
@@ -75,7 +75,7 @@ class ShortProfileIT {
   @ValueSource(booleans = {false, true})
   void the_product_reports_its_release_and_its_beans_while_its_framework_runs(boolean isBehindPlain)
       throws Exception {
-    brand(profileOfTheGuide());
+    brand(profileOfTheManual());
     try (var shop = branded(SHOP, isBehindPlain).argument("--shop.workers=7").start()) {
       var values = "{configuration: {workerCount: 7, guestCheckout: true}, products: {count: 2}}";
       var message = vendor.awaitNext(values);
@@ -107,7 +107,7 @@ class ShortProfileIT {
     var inSharedCode =
         "\"spring\": { \"on\": \"construction of org.springframework.boot.SpringApplication(..)\" },"
             + "\"library\": { \"on\": \"entry of org.example.blog.Blog.main(..)\", \"after\": \"catalog\" },";
-    brand(profileOfTheGuide().replace("\"capture\": {", "\"capture\": {" + inSharedCode));
+    brand(profileOfTheManual().replace("\"capture\": {", "\"capture\": {" + inSharedCode));
     try (var blog = branded(BLOG, isBehindPlain).start();
         var tool = branded("com.example.shop.Export", isBehindPlain).start()) {
       blog.awaitOnConsole(isBehindPlain ? "usage data about" : "Started Blog");
@@ -123,7 +123,7 @@ class ShortProfileIT {
   @ParameterizedTest
   @ValueSource(strings = {"usage", "shop", "spring-boot"})
   void an_opt_out_in_the_configuration_of_the_framework_counts(String name) throws Exception {
-    brand(profileOfTheGuide());
+    brand(profileOfTheManual());
     try (var shop = branded(SHOP, false).argument("--" + name + ".telemetry.optout=true").start()) {
       shop.awaitOnConsole("not sent, since you have opted out");
       assertThat(vendor.bodies()).isEmpty();
@@ -161,7 +161,8 @@ class ShortProfileIT {
 
   @Test
   void preview_shows_the_given_product_and_fails_if_another_one_reports() throws Exception {
-    var profile = Files.writeString(directory.resolve("shop.json"), profileOfTheGuide()).toString();
+    var profile =
+        Files.writeString(directory.resolve("shop.json"), profileOfTheManual()).toString();
     var shop = preview(SHOP).variable("USAGE_TELEMETRY_PROFILES", profile).succeed();
     assertThat(Receiver.parse(shop.out()).at("/products/count").asInt()).isEqualTo(2);
 
@@ -212,8 +213,8 @@ class ShortProfileIT {
     }
   }
 
-  private static String profileOfTheGuide() throws IOException {
-    return FencedBlock.in(VendorsGuideIT.GUIDE).stream()
+  private static String profileOfTheManual() throws IOException {
+    return FencedBlock.in(Built.documents().resolve("profile-reference.md")).stream()
         .map(FencedBlock::text)
         .filter(text -> text.contains("\"id\": \"shop\""))
         .findFirst()

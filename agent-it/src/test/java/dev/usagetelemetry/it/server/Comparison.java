@@ -145,7 +145,7 @@ final class Comparison {
   }
 
   /**
-   * Checks all comparisons, and that the page of the examples names each other field and the count.
+   * Checks all comparisons, and that example-profiles.md names each other field and the count.
    *
    * @param least how many fields have to match
    * @param leastUsed how many of them have to be neither zero, false nor empty
@@ -161,9 +161,9 @@ final class Comparison {
     softly.assertAll();
     assertThat(compared).hasSizeGreaterThanOrEqualTo(least);
     assertThat(used).isGreaterThanOrEqualTo(leastUsed);
-    var page = Files.readString(Built.documents().resolve("examples/README.md"));
+    var page = Files.readString(Built.contributorsPages().resolve("example-profiles.md"));
     assertThat(page).contains("| %s | %s |".formatted(own.size(), compared.size()));
-    assertThat(left).allMatch(field -> page.contains("`" + field + "`"), "named in docs/examples");
+    assertThat(left).allMatch(field -> page.contains("`" + field + "`"), "named on that page");
   }
 
   private static String lower(String text) {
