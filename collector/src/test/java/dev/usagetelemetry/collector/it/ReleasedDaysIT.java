@@ -43,7 +43,8 @@ class ReleasedDaysIT {
   private static final String WRONG = "a9317359 tomcat installations";
 
   /** These counted the nodes that are counted now, so each of their figures stays. */
-  private static final Set<String> SAME_NODES = Set.of("1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0");
+  private static final Set<String> SAME_NODES =
+      Set.of("1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.5.1");
 
   @TempDir Path temporary;
 
