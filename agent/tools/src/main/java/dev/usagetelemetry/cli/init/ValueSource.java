@@ -2,7 +2,6 @@ package dev.usagetelemetry.cli.init;
 
 import dev.usagetelemetry.cli.classfile.JavaType;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * An object from which the drafted profile may read values.
@@ -22,9 +21,9 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
 
   /** A field, or a method without parameters and side effects. */
   record Member(String name, boolean isGetter, JavaType type) {
-    private boolean isLike(Member other) {
-      var held = List.of(other.type.name(), other.type.lastArgument().name());
-      return !name.equals(other.name) && held.contains(type.name());
+
+    private boolean holds(String className) {
+      return type.name().equals(className) || type.lastArgument().name().equals(className);
     }
 
     String property() {
@@ -32,15 +31,12 @@ record ValueSource(Kind kind, String path, String name, List<Member> members) {
     }
   }
 
-  /**
-   * Returns the fields to follow. Of several that hold the same class, one may hold mere defaults,
-   * so only a field with a getter counts.
-   */
-  Stream<Member> fields() {
-    var properties = members.stream().filter(Member::isGetter).map(Member::property).toList();
-    var fields = members.stream().filter(member -> !member.isGetter()).toList();
-    return fields.stream()
-        .filter(it -> properties.contains(it.property()) || fields.stream().noneMatch(it::isLike));
+  /** Returns the field with a member's name, or else all fields that could hold its object. */
+  List<Member> fieldsBehind(Member member) {
+    var type = member.type().name();
+    var fields = members.stream().filter(it -> !it.isGetter() && it.holds(type)).toList();
+    var named = fields.stream().filter(it -> it.property().equals(member.property())).toList();
+    return named.isEmpty() ? fields : named.subList(0, 1);
   }
 
   String pathOf(Member member) {

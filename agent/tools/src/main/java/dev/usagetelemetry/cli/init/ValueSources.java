@@ -55,7 +55,8 @@ final class ValueSources {
     for (var depth = 0; depth < MAX_DEPTH; depth++) {
       var level = List.copyOf(found.subList(from, found.size()));
       from = found.size();
-      level.forEach(outer -> outer.fields().forEach(it -> follow(outer, it).ifPresent(found::add)));
+      level.forEach(
+          outer -> outer.members().forEach(it -> follow(outer, it).ifPresent(found::add)));
     }
     found.sort(Comparator.comparing(ValueSource::kind));
     return found;
@@ -64,19 +65,24 @@ final class ValueSources {
   private Optional<ValueSource> follow(ValueSource outer, Member member) {
     var type = member.type().name();
     var isSettings = type.matches(".*(" + SETTINGS + ")[^.]*");
+    // Of several fields, one may hold mere defaults. Their class then counts as seen, but is not
+    // read.
+    var fields = outer.fieldsBehind(member);
     if (!(isSettings || outer.kind() == Kind.SERVER)
         || !isOwn.test(type)
         || mayBeProxy(type)
-        || !seen.add(type)) {
+        || fields.stream().noneMatch(field -> field.type().name().equals(type))
+        || !seen.add(type)
+        || fields.size() > 1) {
       return Optional.empty();
     }
     var kind = isSettings ? Kind.SETTINGS : Kind.PART;
-    var name = member.property();
+    var path = outer.pathOf(fields.get(0));
     return classes
         .find(type)
         .filter(shape -> shape.constants().isEmpty())
         .map(shape -> isSettings ? shape : Product.onlyImplementationOf(shape, classes))
-        .map(shape -> new ValueSource(kind, outer.pathOf(member), name, membersOf(shape)));
+        .map(shape -> new ValueSource(kind, path, fields.get(0).property(), membersOf(shape)));
   }
 
   /**

@@ -134,6 +134,8 @@ class ProductDraftTest {
         "ShopConfig base, config | config | server.config.tls",
         "ShopConfig cfg | cfg | server.cfg.tls",
         "ShopConfig base, cfg | cfg | server.quiet",
+        "ShopConfig cfg, base; ShopConfig getBase() { return base; } | cfg | server.quiet",
+        "ShopConfig cfg, base; " + LISTENING + " | cfg | server.quiet",
         "ShopConfig base; java.util.Optional<ShopConfig> live | live.get() | server.quiet"
       })
   void does_not_guess_which_of_two_fields_has_the_settings_in_use(
@@ -143,16 +145,16 @@ class ProductDraftTest {
         package shop;
         class Engine {
           boolean quiet;
-          %s;
           void start() {}
           ShopConfig getConfig() { return %s; }
+          %s;
         }
         class ShopConfig { boolean tls; }
         """;
 
-    assertThat(draft("shop.Engine", source.formatted(fields, inUse)))
+    assertThat(draft("shop.Engine", source.formatted(inUse, fields)))
         .contains(drafted)
-        .doesNotContain("server.base");
+        .doesNotContain("server.base", "construction of shop.ShopConfig");
   }
 
   @Test
