@@ -17,6 +17,8 @@
       <PatternLayout pattern="%-5.200m%n"/>
     </File>
     <File name="DEVICE" fileName="@device@"/>
+    <File name="BUFFERED" fileName="@folder@/buffered.log" immediateFlush="false"/>
+    <Async name="ASYNC_BUFFERED"><AppenderRef ref="BUFFERED"/></Async>
     <Null name="NOTHING"/>
     <Console name="CONSOLE" target="SYSTEM_ERR"><PatternLayout pattern="%m%n"/></Console>
     <Console name="FOLLOWING" target="SYSTEM_ERR" follow="true">

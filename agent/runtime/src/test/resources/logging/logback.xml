@@ -34,6 +34,14 @@
     <appender-ref ref="FILE"/>
   </appender>
   <appender name="ASYNC_NOTHING" class="ch.qos.logback.classic.AsyncAppender"/>
+  <appender name="BUFFERED" class="ch.qos.logback.core.FileAppender">
+    <file>@folder@/buffered.log</file>
+    <immediateFlush>false</immediateFlush>
+    <encoder><pattern>%msg%n</pattern></encoder>
+  </appender>
+  <appender name="ASYNC_BUFFERED" class="ch.qos.logback.classic.AsyncAppender">
+    <appender-ref ref="BUFFERED"/>
+  </appender>
   <logger name="alone" additivity="false"/>
   <root level="@level@">@root@</root>
 </configuration>

@@ -55,6 +55,12 @@ public final class Answers {
    */
   public static final String COLLECT_GARBAGE = "collect-garbage";
 
+  /**
+   * The question whether the disclosure has missed the server's log, and the key of its answer.
+   * Only {@code preview -- COMMAND} asks it, and prints no JSON of it.
+   */
+  public static final String MISSED_LOG = "missed-log";
+
   private final AgentContext context;
   private final @Nullable Telemetry telemetry;
   private final @Nullable Retention retention;
@@ -74,8 +80,8 @@ public final class Answers {
   /**
    * Writes the answer to a question of the command line into a file.
    *
-   * @param question {@code COMMAND:FILE}, where the command is status, optout, preview, explain or
-   *     {@link #COLLECT_GARBAGE}
+   * @param question {@code COMMAND:FILE}, where the command is status, optout, preview, explain,
+   *     {@link #MISSED_LOG} or {@link #COLLECT_GARBAGE}
    */
   public void writeAnswerTo(String question) {
     try {
@@ -94,7 +100,7 @@ public final class Answers {
   }
 
   private @Nullable String answerTo(String question) throws IOException {
-    if (!List.of("status", "preview", "explain").contains(question)) {
+    if (!List.of("status", "preview", "explain", MISSED_LOG).contains(question)) {
       return null;
     }
     var text = new StringWriter();
@@ -144,7 +150,13 @@ public final class Answers {
         .filter(name -> !name.equals(profile.product()))
         .ifPresent(name -> answer.writeStringProperty(DISCLOSED_NAME, name));
     answer.writeStringProperty("profile", profile.id());
-    if (!question.equals("status")) {
+    if (question.equals(MISSED_LOG)) {
+      var reach = status == null ? null : status.log().missedDisclosure();
+      if (reach != null) {
+        answer.writeStringProperty(MISSED_LOG, reach.name());
+      }
+      return;
+    } else if (!question.equals("status")) {
       preview(
           status == null
               ? new ServerMessageSender(context, server, profile.header())

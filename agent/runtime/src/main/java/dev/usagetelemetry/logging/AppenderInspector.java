@@ -14,6 +14,9 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
   private final String isAdditive;
   private final String appenders;
 
+  /** The number of queues between the logger and the appender that is being inspected. */
+  private int queues;
+
   /**
    * Takes the names of two methods to call by reflection: the one that says whether a logger is
    * additive, and the one that lists appenders.
@@ -42,6 +45,27 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
    */
   abstract Reach ofOutput(Object appender) throws ReflectiveOperationException;
 
+  /** Flushes an appender under its own lock. Returns false or throws if that may have failed. */
+  abstract boolean flush(Object appender) throws ReflectiveOperationException;
+
+  /**
+   * Flushes a buffered appender, and returns whether its events have left the process. Behind a
+   * queue, the flush could come before the event, and so proves nothing.
+   */
+  final boolean tryFlush(Object appender) throws ReflectiveOperationException {
+    return queues == 0 && flush(appender);
+  }
+
+  /** Returns whether and where a person can read the event behind an asynchronous appender. */
+  final Reach ofQueue(Object queue) throws ReflectiveOperationException {
+    queues++;
+    try {
+      return ofAttached(queue);
+    } finally {
+      queues--;
+    }
+  }
+
   final Reach reach() throws ReflectiveOperationException {
     var best = Reach.NOBODY;
     for (@Nullable Object at = logger;
@@ -56,7 +80,7 @@ abstract sealed class AppenderInspector permits LogbackInspector, Log4j1Inspecto
    * Returns whether and where a person can read the event through any appender that is attached to
    * this logger or appender.
    */
-  final Reach ofAttached(Object attachable) throws ReflectiveOperationException {
+  private Reach ofAttached(Object attachable) throws ReflectiveOperationException {
     var attached = Reflected.call(attachable, appenders);
     var each =
         attached instanceof Enumeration<?> all

@@ -20,6 +20,6 @@ final class JBossLogging implements LogRoute {
       return new LogCall.Disabled(logger);
     }
     // info(Object) takes no template, unlike infof and infov.
-    return new LogCall.Through(logger, api.getMethod("info", Object.class), List.of(text));
+    return new LogCall.Through(logger, api.getMethod("info", Object.class), List.of(text), false);
   }
 }

@@ -1,11 +1,14 @@
 package dev.usagetelemetry.logging;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.ErrorManager;
 import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +71,7 @@ final class JulInspector {
     }
     var best = Reach.NOBODY;
     for (var at = first; at != null; at = at.getUseParentHandlers() ? at.getParent() : null) {
-      best = best.beside(best(at.getHandlers()));
+      best = best.beside(best(at.getHandlers(), false));
     }
     return filters.and(best);
   }
@@ -89,19 +92,19 @@ final class JulInspector {
   }
 
   /**
-   * Returns whether and where a person can read the record through any of these handlers. Searches
-   * from the end, since configurations usually name the console, the best result, last.
+   * Returns whether and where a person can read the record through any of these handlers.
+   *
+   * @param isQueued whether they are behind a queue that does not flush them
    */
-  private Reach best(Handler @Nullable [] handlers) {
+  private Reach best(Handler @Nullable [] handlers, boolean isQueued) {
     if (handlers == null) {
       return Reach.NOBODY;
     }
     var best = Reach.NOBODY;
-    for (var i = handlers.length - 1; i >= 0 && best != Reach.CONSOLE; i--) {
+    for (var handler : handlers) {
       try {
-        var handler = handlers[i];
         if (accepts(handler)) {
-          best = best.beside(ofFilter(handler.getFilter()).and(ofHandler(handler)));
+          best = best.beside(ofFilter(handler.getFilter()).and(ofHandler(handler, isQueued)));
         }
       } catch (ReflectiveOperationException | RuntimeException | LinkageError unknownLayout) {
         best = best.beside(Reach.UNKNOWN);
@@ -117,23 +120,51 @@ final class JulInspector {
             || Reflected.isTrue(handler, "isEnabled"));
   }
 
-  private Reach ofHandler(Handler handler) throws ReflectiveOperationException {
+  private Reach ofHandler(Handler handler, boolean isQueued) throws ReflectiveOperationException {
     if (!KnownCode.writesAsItsFramework(handler)) {
       return formatted(handler, ServerHandlers.of(handler, record.getMessage()));
     } else if (KnownCode.isA(handler, "org.slf4j.bridge.SLF4JBridgeHandler")) {
-      return bridges.behind(handler, LogRoute.through("SLF4J", ""));
+      return bridges.behind(handler, new Slf4jLogging(""));
     } else if (KnownCode.isA(handler, "org.apache.logging.log4j.jul.Log4jBridgeHandler")) {
-      return bridges.behind(handler, LogRoute.through("LOG4J2", ""));
+      return bridges.behind(handler, new Log4j2Logging());
     } else if (KnownCode.isOneOf(handler, FORWARDING)) {
-      return best((Handler[]) Reflected.call(handler, "getHandlers"));
+      var neverFlushes = KnownCode.isA(handler, ".AsyncHandler") && isBuffered(handler);
+      return best((Handler[]) Reflected.call(handler, "getHandlers"), isQueued || neverFlushes);
     } else if (KnownCode.isA(handler, "java.util.logging.MemoryHandler")) {
       return Reach.NOBODY;
     }
-    var stream = handler.getFormatter() == null ? Reach.UNKNOWN : StreamInspector.of(handler);
+    var hasQueue = isQueued || KnownCode.isA(handler, "org.apache.juli.AsyncFileHandler");
+    var isFlushed = !isBuffered(handler) || (!hasQueue && flush(handler));
+    var stream =
+        handler.getFormatter() == null ? Reach.UNKNOWN : StreamInspector.of(handler, isFlushed);
     // Tomcat's FileHandler opens its file only for the first record, so a missing stream proves
     // nothing.
     var isLazy = KnownCode.isA(handler, "org.apache.juli.FileHandler");
     return formatted(handler, isLazy ? stream.or(Reach.UNKNOWN) : stream);
+  }
+
+  /** Returns whether a handler leaves records in a buffer until somebody flushes it. */
+  private static boolean isBuffered(Handler handler) throws ReflectiveOperationException {
+    if (KnownCode.isA(handler, "org.jboss.logmanager.ExtHandler")) {
+      return !Reflected.isTrue(handler, "isAutoFlush");
+    } else if (KnownCode.isA(handler, "org.apache.juli.FileHandler")) {
+      return (int) Reflected.field(handler, "bufferSize") >= 0;
+    }
+    // The subclasses that flush each record do so by overriding publish.
+    return handler.getClass().getMethod("publish", LogRecord.class).getDeclaringClass()
+        == StreamHandler.class;
+  }
+
+  /**
+   * Flushes a handler, which takes its own lock, and returns whether it has never failed. A handler
+   * tells only its error manager of a failure. Those of the JDK and of JBoss remember the first.
+   */
+  private static boolean flush(Handler handler) throws ReflectiveOperationException {
+    handler.flush();
+    var errors = handler.getErrorManager();
+    return errors.getClass() == ErrorManager.class
+        ? Boolean.FALSE.equals(Reflected.field(errors, "reported"))
+        : Reflected.fieldOrNull(errors, "called") instanceof AtomicBoolean called && !called.get();
   }
 
   /**

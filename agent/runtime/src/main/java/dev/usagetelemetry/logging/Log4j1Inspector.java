@@ -60,14 +60,31 @@ final class Log4j1Inspector extends AppenderInspector {
   @Override
   Reach ofOutput(Object appender) throws ReflectiveOperationException {
     if (KnownCode.isA(appender, "org.apache.log4j.AsyncAppender")) {
-      return ofAttached(appender);
+      return ofQueue(appender);
     } else if (!KnownCode.isA(appender, "org.apache.log4j.WriterAppender")) {
       return Reach.UNKNOWN;
     }
+    var isFlushed = Reflected.isTrue(appender, "getImmediateFlush") || tryFlush(appender);
     // Format under the appender's lock, as the appender itself does: its layout reuses one buffer.
     synchronized (appender) {
       var line = Reflected.call(Reflected.get(appender, "getLayout"), "format", event);
-      return StreamInspector.of(appender).and(FormattedText.holds(String.valueOf(line), text));
+      return StreamInspector.of(appender, isFlushed)
+          .and(FormattedText.holds(String.valueOf(line), text));
+    }
+  }
+
+  @Override
+  boolean flush(Object appender) throws ReflectiveOperationException {
+    synchronized (appender) {
+      var quiet = Reflected.fieldOrNull(appender, "qw");
+      if (quiet == null) {
+        return false;
+      }
+      // The appender's own writer hides failures, so flush the writer inside it. Only the usual
+      // error handler remembers a write that has failed before this flush.
+      Reflected.call(Reflected.field(quiet, "out"), "flush");
+      return !Boolean.FALSE.equals(
+          Reflected.fieldOrNull(Reflected.get(appender, "getErrorHandler"), "firstTime"));
     }
   }
 }

@@ -82,6 +82,13 @@ final class Log4j2Inspector {
   private Reach ofOutput(Object appender) throws ReflectiveOperationException {
     if (KnownCode.isA(appender, "log4j.core.appender.AbstractOutputStreamAppender")) {
       var manager = Reflected.get(appender, "getManager");
+      // A mapped file has no buffer in the process, and its flush would wait for the disk.
+      if (!Reflected.isTrue(appender, "getImmediateFlush")
+          && !KnownCode.isA(manager, "log4j.core.appender.MemoryMappedFileManager")) {
+        // The manager takes its own lock, and throws if it fails. If the event still waits in a
+        // queue, Log4j itself flushes at the end of that batch.
+        Reflected.call(manager, "flush");
+      }
       var stream = StreamInspector.of(manager);
       if (Boolean.TRUE.equals(Reflected.fieldOrNull(manager, "createOnDemand"))) {
         stream = stream.or(Reach.UNKNOWN);

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes through the existing Log4j 2 logger context of the server's class loader. With the usual
- * {@code LogManager.getLogger}, Log4j would create a second context for the agent's isolated
- * loader, and reopen or even truncate the server's files. Needs {@code
- * LoggerContextFactory.hasContext} (Log4j 2.13); older versions are left alone.
+ * Writes through the Log4j 2 logger context that the server has started. With the usual {@code
+ * LogManager.getLogger}, Log4j would create a second context for the agent's isolated loader, and
+ * reopen or even truncate the server's files. Needs {@code LoggerContextFactory.hasContext} (Log4j
+ * 2.13); older versions are left alone.
  */
 final class Log4j2Logging implements LogRoute {
 
@@ -38,13 +38,15 @@ final class Log4j2Logging implements LogRoute {
   private static @Nullable LogCall line(Class<?> logManager, ServerClasses classes, String text)
       throws ReflectiveOperationException {
     ClassLoader owner = ownerOfContext(logManager, classes);
-    if (owner == null) {
+    Object context =
+        owner == null
+            ? defaultContext(logManager, classes)
+            : logManager
+                .getMethod("getContext", ClassLoader.class, boolean.class)
+                .invoke(null, owner, false);
+    if (context == null) {
       return null;
     }
-    Object context =
-        logManager
-            .getMethod("getContext", ClassLoader.class, boolean.class)
-            .invoke(null, owner, false);
     Object logger =
         classes
             .sibling(logManager, "org.apache.logging.log4j.spi.LoggerContext")
@@ -55,7 +57,33 @@ final class Log4j2Logging implements LogRoute {
       return new LogCall.Disabled(logger);
     }
     return new LogCall.Through(
-        logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
+        logger,
+        api.getMethod("info", String.class, Object.class),
+        List.of("{}", text),
+        owner == null);
+  }
+
+  /**
+   * Returns the context that belongs to no class loader; null unless the server has started it.
+   * Log4j uses that context when it cannot find its caller, as in a merged jar without {@code
+   * Multi-Release}. This reads the selector's fields, since its methods would create the context.
+   */
+  private static @Nullable Object defaultContext(Class<?> logManager, ServerClasses classes)
+      throws ReflectiveOperationException {
+    Object factory = logManager.getMethod("getFactory").invoke(null);
+    classes.openFrameworkOf(factory);
+    var selector = Reflected.fieldOrNull(factory, "selector");
+    if (selector == null) {
+      return null;
+    }
+    // Older versions have an AtomicReference, and newer ones a Lazy.
+    var lazy = Reflected.fieldOrNull(selector, "defaultLoggerContext");
+    var holder =
+        lazy != null && Reflected.isTrue(lazy, "isInitialized")
+            ? lazy
+            : Reflected.fieldOrNull(selector, "DEFAULT_CONTEXT");
+    var context = holder == null ? null : Reflected.call(holder, "get");
+    return context != null && Reflected.isTrue(context, "isStarted") ? context : null;
   }
 
   /**

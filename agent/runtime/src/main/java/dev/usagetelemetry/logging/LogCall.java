@@ -25,6 +25,14 @@ public interface LogCall {
   }
 
   /**
+   * Returns whether a library may have started this logging beside the server's own. Such a log
+   * gets the text only if there is no other, apart from the JDK's console.
+   */
+  default boolean isFallback() {
+    return false;
+  }
+
+  /**
    * Passes the text to the logger unchanged; false if nothing was written, because the logger is
    * disabled or lacks the method.
    */
@@ -44,7 +52,8 @@ public interface LogCall {
   }
 
   /** A reflective call of a logger's method, with the text among its arguments. */
-  record Through(Object logger, Method method, List<Object> arguments) implements LogCall {
+  record Through(Object logger, Method method, List<Object> arguments, boolean isFallback)
+      implements LogCall {
     @Override
     public boolean write() throws ReflectiveOperationException {
       method.invoke(logger, arguments.toArray());

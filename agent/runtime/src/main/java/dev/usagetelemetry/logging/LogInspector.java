@@ -6,6 +6,8 @@ package dev.usagetelemetry.logging;
  * <p>An enabled logger proves nothing, so the text counts as shown only if one output, with every
  * level, filter and layout before it, writes all of it. An output behind anything that the agent
  * does not understand counts as {@link Reach#UNKNOWN} (contributing/decisions/0013).
+ *
+ * <p>A text in a buffer may never be written, so an inspection flushes each buffered output.
  */
 final class LogInspector {
 

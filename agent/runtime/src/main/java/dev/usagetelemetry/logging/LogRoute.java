@@ -27,25 +27,32 @@ public interface LogRoute {
   /**
    * Returns the logging frameworks to try, in order, if nothing is known about the server. Log4j 2
    * precedes the façades, through which it would treat the agent as a separate application. The
-   * JDK's logging is last, since it exists even if nobody reads it.
+   * JDK's logging follows them, since it exists even if nobody reads it.
    */
   static List<LogRoute> all() {
-    return List.of(new Log4j2Logging(), new Slf4jLogging(""), new JBossLogging(), new JulLogging());
+    return List.of(
+        new Log4j2Logging(),
+        new Slf4jLogging(""),
+        new JBossLogging(),
+        new JulLogging(),
+        new Log4j1Logging());
   }
 
   /**
-   * Returns the route through a logging framework.
+   * Returns the routes through a logging framework. Log4j 1 has no name in a profile, and goes with
+   * Log4j 2.
    *
    * @param framework the framework as a profile names it, in upper case
    * @param relocatedPackage the package below which the server keeps its copy of SLF4J; empty if it
    *     has not relocated it
    */
-  static LogRoute through(String framework, String relocatedPackage) {
+  static List<LogRoute> through(String framework, String relocatedPackage) {
     return switch (framework) {
-      case "LOG4J2" -> new Log4j2Logging();
-      case "SLF4J" -> new Slf4jLogging(relocatedPackage.isEmpty() ? "" : relocatedPackage + ".");
-      case "JBOSS" -> new JBossLogging();
-      case "JUL" -> new JulLogging();
+      case "LOG4J2" -> List.of(new Log4j2Logging(), new Log4j1Logging());
+      case "SLF4J" ->
+          List.of(new Slf4jLogging(relocatedPackage.isEmpty() ? "" : relocatedPackage + "."));
+      case "JBOSS" -> List.of(new JBossLogging());
+      case "JUL" -> List.of(new JulLogging());
       default -> throw new IllegalArgumentException("no logging framework that we know");
     };
   }

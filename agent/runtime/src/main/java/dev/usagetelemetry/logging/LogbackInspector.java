@@ -3,6 +3,7 @@ package dev.usagetelemetry.logging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether a person can read a text that is logged through Logback. */
@@ -76,14 +77,40 @@ final class LogbackInspector extends AppenderInspector {
   @Override
   Reach ofOutput(Object appender) throws ReflectiveOperationException {
     if (KnownCode.isA(appender, "ch.qos.logback.core.AsyncAppenderBase")) {
-      return hasRoom(appender) ? ofAttached(appender) : Reach.NOBODY;
+      return hasRoom(appender) ? ofQueue(appender) : Reach.NOBODY;
     } else if (KnownCode.isA(appender, "ch.qos.logback.core.sift.SiftingAppenderBase")) {
       return ofSifting(appender);
     } else if (KnownCode.isA(appender, "ch.qos.logback.core.OutputStreamAppender")) {
-      var bytes = encoded(Reflected.get(appender, "getEncoder"));
-      return StreamInspector.of(appender).and(FormattedText.holds(bytes, text));
+      var encoder = Reflected.get(appender, "getEncoder");
+      // Before Logback 1.2, the encoder has this setting.
+      var flushing = Reflected.has(appender, "isImmediateFlush", 0) ? appender : encoder;
+      var isFlushed = Reflected.isTrue(flushing, "isImmediateFlush") || tryFlush(appender);
+      return StreamInspector.of(appender, isFlushed)
+          .and(FormattedText.holds(encoded(encoder), text));
     }
     return Reach.UNKNOWN;
+  }
+
+  @Override
+  boolean flush(Object appender) throws ReflectiveOperationException {
+    // Logback has renamed this field within the versions 1.3 and 1.4.
+    var renamed = Reflected.fieldOrNull(appender, "streamWriteLock");
+    var lock = (Lock) (renamed == null ? Reflected.field(appender, "lock") : renamed);
+    lock.lock();
+    try {
+      var stream = Reflected.get(appender, "getOutputStream");
+      if (!isRecovering(stream)) {
+        Reflected.call(stream, "flush");
+      }
+      return !isRecovering(stream);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Logback's file stream hides a failure, and drops all events until it has recovered. */
+  private static boolean isRecovering(Object stream) throws ReflectiveOperationException {
+    return Reflected.fieldOrNull(stream, "recoveryCoordinator") != null;
   }
 
   private byte @Nullable [] encoded(Object encoder) throws ReflectiveOperationException {

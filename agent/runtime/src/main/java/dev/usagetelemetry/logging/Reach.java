@@ -23,30 +23,47 @@ public enum Reach {
   LOG,
   /** A file gets the whole text, and another output, which may be a console, is not understood. */
   LOG_AND_UNKNOWN,
-  CONSOLE;
+  /** Only the console gets the whole text. */
+  CONSOLE,
+
+  /**
+   * The console gets the whole text, and there is also a file or an output that is not understood.
+   */
+  CONSOLE_AND_MORE;
 
   /**
    * The result for a filter or layout that lets the whole text through. It is the best value, so
    * the output decides.
    */
-  static final Reach UNHINDERED = CONSOLE;
+  static final Reach UNHINDERED = CONSOLE_AND_MORE;
 
   boolean isShown() {
     return compareTo(LOG) >= 0;
   }
 
+  boolean isOnConsole() {
+    return compareTo(CONSOLE) >= 0;
+  }
+
+  /** Returns whether the text goes to a standard stream, and to no other output. */
+  boolean isOnlyConsole() {
+    return this == CONSOLE || this == CONSOLE_OR_NULL_DEVICE;
+  }
+
   /**
    * Returns where a person can read a log text that goes to two outputs: the better result, except
-   * that a log file beside an unknown output gives {@code LOG_AND_UNKNOWN}, and beside a possible
-   * console {@code CONSOLE}.
+   * that a log file beside an unknown output gives {@code LOG_AND_UNKNOWN}, and either of them
+   * beside a console {@code CONSOLE_AND_MORE}.
    */
   Reach beside(Reach other) {
     var better = or(other);
     var worse = and(other);
-    if (better.isShown() && worse == CONSOLE_OR_NULL_DEVICE) {
+    if (better == CONSOLE) {
+      return worse.compareTo(UNKNOWN) < 0 || worse.isOnlyConsole() ? CONSOLE : CONSOLE_AND_MORE;
+    } else if (better.isShown() && worse == CONSOLE_OR_NULL_DEVICE) {
       // A log file has the text, so it counts as shown. Assume that the other output is a real
       // console, so that no second copy is printed.
-      return CONSOLE;
+      return CONSOLE_AND_MORE;
     }
     return better == LOG && worse == UNKNOWN ? LOG_AND_UNKNOWN : better;
   }
@@ -57,8 +74,8 @@ public enum Reach {
    * worse result, but no worse than {@code UNKNOWN}.
    */
   Reach either(Reach other) {
-    if (this == other) {
-      return this;
+    if (this == other || and(other).isOnConsole()) {
+      return and(other);
     }
     // If only one of the two loggers drops the text, the result is unknown, so that the agent still
     // tries to write it.

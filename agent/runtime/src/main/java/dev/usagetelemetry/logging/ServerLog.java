@@ -4,6 +4,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.JvmClasses;
 import java.lang.ref.WeakReference;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes to the server's own log. Looks the log up again for each text, since servers reconfigure
@@ -13,6 +14,7 @@ import java.util.List;
 public final class ServerLog implements Output {
 
   private final WeakReference<ClassLoader> serverLoader;
+  private final WeakReference<ClassLoader> launchedLoader;
   private final List<LogRoute> order;
   private final JvmClasses jvm;
   private final SwallowedErrors swallowed;
@@ -21,12 +23,19 @@ public final class ServerLog implements Output {
    * Creates the log of one server.
    *
    * @param serverLoader a class loader of the server; held weakly
-   * @param order the logging frameworks to try; the first that works is used
+   * @param launchedLoader the loader that a launcher has made for the server, if it is another one;
+   *     held weakly
+   * @param order the logging frameworks to try
    * @param swallowed records why a framework does not work
    */
   public ServerLog(
-      ClassLoader serverLoader, List<LogRoute> order, JvmClasses jvm, SwallowedErrors swallowed) {
+      ClassLoader serverLoader,
+      @Nullable ClassLoader launchedLoader,
+      List<LogRoute> order,
+      JvmClasses jvm,
+      SwallowedErrors swallowed) {
     this.serverLoader = new WeakReference<>(serverLoader);
+    this.launchedLoader = new WeakReference<>(launchedLoader);
     this.order = List.copyOf(order);
     this.jvm = jvm;
     this.swallowed = swallowed;
@@ -38,12 +47,17 @@ public final class ServerLog implements Output {
     if (loader == null) {
       return Reach.NOBODY;
     }
-    // Frameworks use the thread's context class loader to pick their context and load plug-ins.
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
-    thread.setContextClassLoader(loader);
     try {
-      return write(new ServerClasses(loader, jvm), text);
+      var choice = choose(loader, text);
+      var launched = launchedLoader.get();
+      // A log file on the class path keeps the texts, since a plug-in may have opened the port.
+      if (launched != null && !choice.hasMoreThanConsole()) {
+        var behindLauncher = choose(launched, text);
+        choice = behindLauncher.replaces(choice) ? behindLauncher : choice;
+      }
+      return choice.write();
     } catch (Throwable noClasses) {
       return Reach.NOBODY;
     } finally {
@@ -51,26 +65,7 @@ public final class ServerLog implements Output {
     }
   }
 
-  private Reach write(ServerClasses classes, String text) {
-    var inspector = new LogInspector(classes, text);
-    var unwritten = Reach.NOBODY;
-    for (LogRoute route : order) {
-      try {
-        var line = route.line(classes, text);
-        if (line != null && !line.isEnabled()) {
-          unwritten = Reach.LOGGER_OFF;
-        } else if (line != null && inspector.of(line) != Reach.NOBODY) {
-          // Try no other framework after this one, since most lead to the same appenders. Inspect
-          // again after writing: only then does a stream show a failure, or a lazily created file
-          // exist.
-          return line.write() ? inspector.of(line) : Reach.NOBODY;
-        }
-      } catch (Throwable unsupported) {
-        // The framework is of an unknown version, half shut down, or throws. The next route may
-        // work.
-        swallowed.note("logging", unsupported);
-      }
-    }
-    return unwritten;
+  private LogChoice choose(ClassLoader loader, String text) {
+    return new LogChoice(new ServerClasses(loader, jvm), order, text, swallowed);
   }
 }

@@ -55,7 +55,7 @@ final class Slf4jLogging implements LogRoute {
       return new LogCall.Disabled(logger);
     }
     return new LogCall.Through(
-        logger, api.getMethod("info", String.class, Object.class), List.of("{}", text));
+        logger, api.getMethod("info", String.class, Object.class), List.of("{}", text), false);
   }
 
   /**

@@ -46,6 +46,11 @@ final class StreamInspector {
     return of(holder, MAX_DEPTH);
   }
 
+  /** Like {@link #of(Object)}, but {@code UNKNOWN} at best if a buffer may still hold the text. */
+  static Reach of(Object holder, boolean isFlushed) throws ReflectiveOperationException {
+    return of(holder).and(isFlushed ? Reach.UNHINDERED : Reach.UNKNOWN);
+  }
+
   private static Reach of(@Nullable Object holder, int depth) throws ReflectiveOperationException {
     // A wrapper that was closed has set its inner stream to null.
     if (holder == null) {

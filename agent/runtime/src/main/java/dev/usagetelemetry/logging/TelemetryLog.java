@@ -3,6 +3,7 @@ package dev.usagetelemetry.logging;
 import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.LogLine;
 import dev.usagetelemetry.model.LogText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the agent's texts to the server's own log and, if necessary or configured, to standard
@@ -19,6 +20,7 @@ public final class TelemetryLog {
   private final boolean serverReachesConsole;
   private boolean hasNamedLogger;
   private boolean isConsoleInDoubt;
+  private volatile @Nullable Reach missedDisclosure;
 
   /**
    * Creates the log of one server.
@@ -43,7 +45,9 @@ public final class TelemetryLog {
    * @return whether the text went where a person can read it; false if in doubt
    */
   public boolean disclose(String text) {
-    var reach = write(text);
+    var inServerLog = server.write(harmless(text));
+    var reach = copyToStandardError(text, inServerLog);
+    missedDisclosure = reach.isShown() && !inServerLog.isShown() ? inServerLog : null;
     isConsoleInDoubt = reach == Reach.CONSOLE_OR_NULL_DEVICE;
     return reach.isShown();
   }
@@ -53,15 +57,27 @@ public final class TelemetryLog {
     return isConsoleInDoubt;
   }
 
-  /** Writes a message or a status line, and returns whether it went where a person can read it. */
-  public boolean info(LogText text) {
-    return write(text.toString()).isShown();
+  /**
+   * If only the copy on standard error has shown the disclosure, returns how far the disclosure got
+   * in the server's log. Returns null otherwise. Any thread may call this.
+   */
+  public @Nullable Reach missedDisclosure() {
+    return missedDisclosure;
   }
 
-  private Reach write(String text) {
-    // Some start scripts, such as WildFly's, treat this word on the console as a failed start.
-    String harmless = text.replace("WARNING", "Warning");
-    var inServerLog = server.write(harmless);
+  /** Writes a message or a status line, and returns whether it went where a person can read it. */
+  public boolean info(LogText line) {
+    var text = line.toString();
+    return copyToStandardError(text, server.write(harmless(text))).isShown();
+  }
+
+  /** Some start scripts, such as WildFly's, treat "WARNING" on the console as a failed start. */
+  private static String harmless(String text) {
+    return text.replace("WARNING", "Warning");
+  }
+
+  /** Writes a copy if one is needed, and returns where a person can read the text after that. */
+  private Reach copyToStandardError(String text, Reach inServerLog) {
     if (inServerLog == Reach.CONSOLE_OR_NULL_DEVICE && standardError.expected() == inServerLog) {
       // The server's log went to a standard stream that may be the null device. Standard error may
       // be too, so print no second copy, and report the text as not shown.
@@ -71,7 +87,7 @@ public final class TelemetryLog {
         !inServerLog.isShown()
             || mode == ConsoleMode.ALWAYS
             || (mode == ConsoleMode.AUTO && !isOnConsole(inServerLog));
-    var onStandardError = wantsConsole ? standardError.write(harmless) : Reach.NOBODY;
+    var onStandardError = wantsConsole ? standardError.write(harmless(text)) : Reach.NOBODY;
     if (onStandardError.isShown() && inServerLog == Reach.LOGGER_OFF && !hasNamedLogger) {
       hasNamedLogger =
           standardError.write(LogLine.LOGGER_OFF.with(LogRoute.LOGGER).toString()).isShown();
@@ -84,7 +100,7 @@ public final class TelemetryLog {
    * log file counts as the console if the product logs there by default.
    */
   private boolean isOnConsole(Reach inServerLog) {
-    return inServerLog == Reach.CONSOLE
+    return inServerLog.isOnConsole()
         || (inServerLog == Reach.LOG_AND_UNKNOWN && serverReachesConsole);
   }
 }

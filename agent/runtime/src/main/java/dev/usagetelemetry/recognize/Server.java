@@ -43,6 +43,7 @@ public final class Server {
   private volatile @Nullable WeakReference<Thread> firstThread;
 
   private volatile @Nullable WeakReference<Thread> startingThread;
+  private volatile WeakReference<ClassLoader> startingLoader = new WeakReference<>(null);
 
   private volatile List<String> starters = List.of();
   private volatile @Nullable DeclinedStart declined;
@@ -316,6 +317,12 @@ public final class Server {
     }
     starters = classes;
     startingThread = new WeakReference<>(Thread.currentThread());
+    startingLoader = new WeakReference<>(Thread.currentThread().getContextClassLoader());
+  }
+
+  /** Returns the context class loader at the server's first start, unless it is gone. */
+  @Nullable ClassLoader startingLoader() {
+    return startingLoader.get();
   }
 
   /** Records that the code which has started another server has thereby started this one. */

@@ -1,7 +1,9 @@
 package dev.usagetelemetry.recognize;
 
+import dev.usagetelemetry.model.JvmClasses;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out from thread stacks whether a server is starting, and which code has started it. */
 public final class Starters {
@@ -68,6 +70,31 @@ public final class Starters {
       }
     }
     return !project.isEmpty();
+  }
+
+  /**
+   * Returns the class loader that a launcher has made for a server; null if there is none. Most
+   * launchers make it the context class loader. Otherwise it is the loader of the outermost class
+   * on the starting stack that is not from the class path.
+   */
+  public static @Nullable ClassLoader launchedLoader(Server server, JvmClasses jvm) {
+    var system = ClassLoader.getSystemClassLoader();
+    var ofThread = server.startingLoader();
+    if (ofThread != null && ofThread != system) {
+      return ofThread;
+    }
+    ClassLoader launched = null;
+    var outermost = -1;
+    for (var type : jvm.loaded()) {
+      var loader = type.getClassLoader();
+      var depth =
+          loader == null || loader == system ? -1 : server.starters().indexOf(type.getName());
+      if (depth > outermost && prefixOf(type.getName(), LAUNCHERS).isEmpty()) {
+        outermost = depth;
+        launched = loader;
+      }
+    }
+    return launched;
   }
 
   /**

@@ -157,7 +157,8 @@ public final class Telemetry implements Runnable {
     var identity =
         Identity.of(header, settings, header.isPlatform() && Starters.isStandalone(server));
     var sender = new ServerMessageSender(context, server, header);
-    var known = new TelemetryStatus(server, identity, sender, Clock.systemUTC());
+    var log = log(header, server, sender);
+    var known = new TelemetryStatus(server, identity, sender, log, Clock.systemUTC());
     var loop =
         new TelemetryLoop(
             identity,
@@ -166,7 +167,7 @@ public final class Telemetry implements Runnable {
                 settings.firstReport().orElse(Schedule.FIRST),
                 settings.interval().orElse(Schedule.INTERVAL),
                 jitter(settings.spread())),
-            log(header, server, sender),
+            log,
             ticker,
             listeners(known, sender, header),
             context.swallowed());
@@ -187,17 +188,19 @@ public final class Telemetry implements Runnable {
     Modules.open(context.instrumentation(), PrintStream.class);
     var order = new ArrayList<LogRoute>();
     for (var declaration : header.log()) {
-      order.add(
+      order.addAll(
           declaration instanceof LogDeclaration.Framework framework
               ? LogRoute.through(framework.name(), framework.relocatedPackage())
-              : new ProfilesLogger(sender, ((LogDeclaration.Logger) declaration).path()));
+              : List.of(new ProfilesLogger(sender, ((LogDeclaration.Logger) declaration).path())));
     }
     var loader = server.captured().loader();
+    var jvm = new AllLoadedClasses(context.instrumentation());
     var serverLog =
         new ServerLog(
             loader == null ? ClassLoader.getSystemClassLoader() : loader,
+            loader == null ? Starters.launchedLoader(server, jvm) : null,
             order.isEmpty() ? LogRoute.all() : order,
-            new AllLoadedClasses(context.instrumentation()),
+            jvm,
             context.swallowed());
     return new TelemetryLog(
         new BriefThreadLog(serverLog),

@@ -3,6 +3,7 @@ package dev.usagetelemetry.wiring;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.logging.MBeanRegistration;
+import dev.usagetelemetry.logging.TelemetryLog;
 import dev.usagetelemetry.logging.TelemetryMXBean;
 import dev.usagetelemetry.notice.Exposure;
 import dev.usagetelemetry.notice.Support;
@@ -30,6 +31,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private final Server server;
   private final Identity identity;
   private final ServerMessageSender sender;
+  private final TelemetryLog log;
   private final Clock clock;
   private final AtomicLong sentBytes = new AtomicLong();
   private volatile @Nullable TelemetryLoop loop;
@@ -40,11 +42,13 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private record LastMessage(
       Report report, CycleOutcome outcome, Instant at, @Nullable Instant retry) {}
 
-  TelemetryStatus(Server server, Identity identity, ServerMessageSender sender, Clock clock) {
+  TelemetryStatus(
+      Server server, Identity identity, ServerMessageSender sender, TelemetryLog log, Clock clock) {
 
     this.server = server;
     this.identity = identity;
     this.sender = sender;
+    this.log = log;
     this.clock = clock;
   }
 
@@ -54,6 +58,10 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   public ServerMessageSender sender() {
     return sender;
+  }
+
+  public TelemetryLog log() {
+    return log;
   }
 
   void setLoop(TelemetryLoop loop) {

@@ -123,7 +123,7 @@ class LogTableTest {
           aboveMessage("Neither the log nor standard error could show the disclosure.");
       case CONSOLE_IN_DOUBT ->
           aboveMessage(
-              "This can happen in a Windows console. In `cmd`, add `>server.log 2>&1` to the command.");
+              "This can happen on Windows. In `cmd`, add `>server.log 2>&1` to the command. Behind a pipe or a service wrapper, the server needs its own log file.");
       case NO_ENDPOINT -> aboveMessage("The agent would send this message if it had an endpoint.");
       case FORBIDDEN ->
           aboveMessage("The [policy](consent.md#one-policy-for-all-machines) forbids sending.");

@@ -22,6 +22,7 @@ final class LogConfigurations {
   private final Path folder;
   private final StringBuilder appenders = new StringBuilder();
   private int count;
+  private int queues;
   private boolean isUnderstood = true;
 
   LogConfigurations(Random random, Path folder) {
@@ -57,15 +58,27 @@ final class LogConfigurations {
           case 0, 1 ->
               "'ch.qos.logback.classic.AsyncAppender'>"
                   + sometimes(4, () -> "<discardingThreshold>9999</discardingThreshold>")
-                  + logbackReference();
+                  + queuedLogbackReference();
           case 2 -> "'ch.qos.logback.core.read.ListAppender'>";
           case 3 -> unknown(one("'own.DroppingAppender'>", "'own.PassingAppender'>")) + file;
-          case 4 -> "'own.ConfiguredAppender'>" + file;
+          case 4 -> buffered("'own.ConfiguredAppender'>") + file;
           case 5 -> "'ch.qos.logback.core.FileAppender'><file>/dev/null</file>" + logbackEncoder();
           default -> "'ch.qos.logback.core.FileAppender'>" + file;
         };
     appenders.append("<appender name='%s' class=%s%s</appender>\n".formatted(name, rest, filters));
     return "<appender-ref ref='" + name + "'/>";
+  }
+
+  private String queuedLogbackReference() {
+    queues++;
+    var reference = logbackReference();
+    queues--;
+    return reference;
+  }
+
+  /** Nobody flushes a buffer behind a queue until the test stops Logback. */
+  private String buffered(String appender) {
+    return queues > 0 ? unknown(appender) : appender;
   }
 
   private String logbackEncoder() {

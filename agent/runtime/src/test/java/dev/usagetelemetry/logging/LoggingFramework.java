@@ -29,13 +29,22 @@ final class LoggingFramework implements AutoCloseable {
 
   private static final Map<String, String> JARS =
       Map.of(
-          "logback", "slf4j-api logback-core logback-classic jul-to-slf4j",
+          "logback",
+          "slf4j-api logback-core logback-classic jul-to-slf4j",
           "log4j2",
-              "slf4j-api log4j-api log4j-core log4j-slf4j2-impl log4j-layout-template-json disruptor",
-          "reload4j", "slf4j-api slf4j-reload4j reload4j",
-          "slf4j-simple", "slf4j-api slf4j-simple",
-          "slf4j-alone", "slf4j-api",
-          "jboss", "jboss-logging");
+          "slf4j-api log4j-api log4j-core log4j-slf4j2-impl log4j-layout-template-json disruptor",
+          "reload4j",
+          "slf4j-api slf4j-reload4j reload4j",
+          "slf4j-simple",
+          "slf4j-api slf4j-simple",
+          "slf4j-alone",
+          "slf4j-api",
+          "log4j1-bridge",
+          "log4j-1.2-api log4j-api log4j-core",
+          "handlers",
+          "jboss-logmanager wildfly-common tomcat-juli",
+          "jboss",
+          "jboss-logging");
 
   static {
     openStreams();
@@ -129,13 +138,19 @@ final class LoggingFramework implements AutoCloseable {
     return this;
   }
 
+  /** Initializes Log4j 1 without SLF4J. */
+  LoggingFramework useLog4j1() throws ReflectiveOperationException {
+    load("org.apache.log4j.Logger").getMethod("getRootLogger").invoke(null);
+    return this;
+  }
+
   /** The server log on top of the framework. */
   ServerLog log(LogRoute... order) {
     return log(loader, order);
   }
 
   static ServerLog log(ClassLoader server, LogRoute... order) {
-    return new ServerLog(server, List.of(order), LOADED, SwallowedErrors.discarding());
+    return new ServerLog(server, null, List.of(order), LOADED, SwallowedErrors.discarding());
   }
 
   /**

@@ -107,6 +107,7 @@ class ServerLogTest {
     var log =
         new ServerLog(
             ClassLoader.getPlatformClassLoader(),
+            null,
             List.of(new JulLogging()),
             () -> new Class<?>[] {Logger.class, LogManager.class, Level.class},
             SwallowedErrors.discarding());
@@ -125,7 +126,7 @@ class ServerLogTest {
   @Test
   void logs_through_a_relocated_copy_of_slf4j() {
     dev.usagetelemetry.logging.moved.org.slf4j.LoggerFactory.use();
-    var relocated = LogRoute.through("SLF4J", "dev.usagetelemetry.logging.moved");
+    var relocated = LogRoute.through("SLF4J", "dev.usagetelemetry.logging.moved").get(0);
 
     assertThat(
             LoggingFramework.log(getClass().getClassLoader(), new Slf4jLogging(""), relocated)
@@ -178,6 +179,29 @@ class ServerLogTest {
       assertThat(log4j.file())
           .hasContent("server|started\n" + ("usage.telemetry|" + TEXT + "\n").repeat(3));
       assertThat(contexts(log4j)).hasSize(1);
+    }
+  }
+
+  @Test
+  void log4j_1_gets_the_text_only_once_the_server_has_used_it() throws Exception {
+    try (var reload4j = new LoggingFramework("reload4j", folder, "INFO", "FILE")) {
+      reload4j.load("org.apache.log4j.Logger");
+      assertThat(reload4j.log(new Log4j1Logging()).write(TEXT)).isEqualTo(Reach.NOBODY);
+      assertThat(reload4j.file()).doesNotExist();
+
+      assertThat(reload4j.useLog4j1().log(new Log4j1Logging()).write(TEXT)).isEqualTo(Reach.LOG);
+      assertThat(reload4j.file()).hasContent("INFO - " + TEXT);
+    }
+  }
+
+  @Test
+  void the_imitation_of_log4j_1_starts_no_context_of_log4j_2() throws Exception {
+    try (var bridge = new LoggingFramework("log4j1-bridge", folder)) {
+      bridge.load("org.apache.log4j.Logger");
+      bridge.load("org.apache.log4j.spi.DefaultRepositorySelector");
+
+      assertThat(bridge.log(new Log4j1Logging()).write(TEXT)).isEqualTo(Reach.NOBODY);
+      assertThat(contexts(bridge)).isEmpty();
     }
   }
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.Identity;
+import dev.usagetelemetry.logging.Reach;
+import dev.usagetelemetry.logging.TelemetryLog;
+import dev.usagetelemetry.model.ConsoleMode;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.recognize.Server;
@@ -167,7 +170,8 @@ class WhoseNoCountsTest {
     grid.started();
     var sender = new ServerMessageSender(agent, grid, header("grid"));
     var identity = Identity.of(header("grid"), agent.settings());
-    var bean = new TelemetryStatus(grid, identity, sender, Clock.systemUTC());
+    var log = new TelemetryLog(text -> Reach.LOG, text -> Reach.NOBODY, ConsoleMode.AUTO, false);
+    var bean = new TelemetryStatus(grid, identity, sender, log, Clock.systemUTC());
     assertThat(bean.getConsent()).isEqualTo("not decided yet");
     sender.consent();
 

@@ -7,6 +7,8 @@ import dev.usagetelemetry.attach.AgentState;
 import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Progress;
+import dev.usagetelemetry.logging.LogRoute;
+import dev.usagetelemetry.logging.Reach;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.settings.BadSetting;
 import java.io.File;
@@ -86,10 +88,25 @@ final class TrialRun {
       Progress.show("Waiting for the server to start");
       process.letRunUntil(() -> isDecided(search), START_TIMEOUT);
       Progress.done();
-      return result(process, search);
+      var result = result(process, search);
+      noteMissedLog(search);
+      return result;
     } finally {
       process.end();
     }
+  }
+
+  /** Warns if the server would send nothing without a console. */
+  private void noteMissedLog(ServerSearch search) {
+    search.answers(Answers.MISSED_LOG).stream()
+        .filter(answer -> answer.has(Answers.MISSED_LOG) && goal.accepts(answer))
+        .findFirst()
+        .map(
+            answer ->
+                answer.get(Answers.MISSED_LOG).asString().equals(Reach.LOGGER_OFF.name())
+                    ? "set the logger " + LogRoute.LOGGER + " to INFO in the server's log."
+                    : "no log was found that shows it. A server that has one needs the profile's key \"log\".")
+        .ifPresent(why -> trial.say("Only standard error has shown the disclosure: " + why));
   }
 
   private StartedCommand start() throws IOException {

@@ -1,0 +1,246 @@
+package dev.usagetelemetry.logging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usagetelemetry.Wait;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A text counts as shown only if it is in the file while the real framework still runs. */
+class BufferedLogTest {
+  private static final String TEXT = "Sending usage telemetry";
+
+  @TempDir Path folder;
+  private final Logger jul = Logger.getLogger(LogRoute.LOGGER);
+
+  @AfterEach
+  void closeHandlers() {
+    for (var handler : jul.getHandlers()) {
+      jul.removeHandler(handler);
+      handler.close();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "logback, <appender-ref ref='BUFFERED'/>",
+    "log4j2, <AppenderRef ref='BUFFERED'/>",
+    "reload4j, BUFFERED"
+  })
+  void a_buffered_appender_is_flushed(String name, String root) throws Exception {
+    try (var framework = started(name, root)) {
+      assertThat(write(framework)).isEqualTo(Reach.LOG);
+      assertThat(file()).content().containsOnlyOnce(TEXT);
+    }
+  }
+
+  @Test
+  void a_queue_of_log4j_2_counts_since_it_flushes_each_batch() throws Exception {
+    try (var log4j = started("log4j2", "<AppenderRef ref='ASYNC_BUFFERED'/>")) {
+      assertThat(write(log4j)).isEqualTo(Reach.LOG);
+      Wait.patiently().until(() -> Files.readString(file()).contains(TEXT));
+    }
+  }
+
+  @Test
+  void a_queue_of_logback_before_a_buffer_is_unknown() throws Exception {
+    try (var logback = started("logback", "<appender-ref ref='ASYNC_BUFFERED'/>")) {
+      assertThat(write(logback)).isEqualTo(Reach.UNKNOWN);
+    }
+  }
+
+  @Test
+  void a_queue_of_log4j_1_before_a_buffer_is_unknown() throws Exception {
+    try (var reload4j = started("reload4j", "BUFFERED")) {
+      var queue = reload4j.load("org.apache.log4j.AsyncAppender").getConstructor().newInstance();
+      Reflected.call(queue, "addAppender", appender(reload4j));
+      var logger = Reflected.field(logger(reload4j, LogRoute.LOGGER), "logger");
+      Reflected.call(logger, "addAppender", queue);
+      Reflected.call(logger, "setAdditivity", false);
+
+      assertThat(write(reload4j)).isEqualTo(Reach.UNKNOWN);
+    }
+  }
+
+  @Test
+  void logback_is_not_flushed_while_another_thread_has_its_lock() throws Exception {
+    try (var logback = started("logback", "<appender-ref ref='BUFFERED'/>")) {
+      var appender = appender(logback);
+      var lock = (ReentrantLock) Reflected.field(appender, "streamWriteLock");
+      CompletableFuture<Reach> writing;
+      lock.lock();
+      try {
+        ((OutputStream) Reflected.get(appender, "getOutputStream"))
+            .write("half a line".getBytes(UTF_8));
+        writing = CompletableFuture.supplyAsync(() -> write(logback));
+        Wait.patiently().until(lock::hasQueuedThreads);
+        assertThat(file()).content().doesNotContain("half a line");
+      } finally {
+        lock.unlock();
+      }
+      assertThat(writing.get()).isEqualTo(Reach.LOG);
+    }
+  }
+
+  @Test
+  void a_flush_that_fails_silently_in_logback_shows_nothing() throws Exception {
+    try (var logback = started("logback", "<appender-ref ref='BUFFERED'/>");
+        var failing = failingFile()) {
+      var resilient = Reflected.get(appender(logback), "getOutputStream");
+      var inner = resilient.getClass().getSuperclass().getDeclaredField("os");
+      inner.setAccessible(true);
+      inner.set(resilient, failing);
+
+      assertThat(write(logback).isShown()).isFalse();
+    }
+  }
+
+  @Test
+  void a_flush_that_fails_silently_in_log4j_1_shows_nothing() throws Exception {
+    try (var reload4j = started("reload4j", "BUFFERED");
+        var failing = failingFile()) {
+      Reflected.call(appender(reload4j), "setWriter", new OutputStreamWriter(failing, UTF_8));
+
+      assertThat(write(reload4j).isShown()).isFalse();
+    }
+  }
+
+  @Test
+  void a_stream_handler_of_the_jdk_is_flushed() throws Exception {
+    var handler = new StreamHandler(new FileOutputStream(file().toFile()), new SimpleFormatter());
+
+    assertThat(write(handler)).isEqualTo(Reach.LOG);
+    assertThat(file()).content().containsOnlyOnce(TEXT);
+  }
+
+  @Test
+  void a_flush_that_fails_silently_in_the_jdk_shows_nothing() throws Exception {
+    try (var failing = failingFile()) {
+      assertThat(write(new StreamHandler(failing, new SimpleFormatter())).isShown()).isFalse();
+    }
+  }
+
+  @Test
+  void a_handler_of_jboss_is_flushed() throws Exception {
+    try (var handlers = new LoggingFramework("handlers", folder)) {
+      assertThat(write(bufferOfJboss(handlers))).isEqualTo(Reach.LOG);
+      assertThat(file()).content().containsOnlyOnce(TEXT);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, LOG", "false, UNKNOWN"})
+  void a_queue_of_jboss_counts_if_it_flushes_each_batch(boolean flushes, Reach reach)
+      throws Exception {
+    try (var handlers = new LoggingFramework("handlers", folder)) {
+      var queue =
+          handlers
+              .load("org.jboss.logmanager.handlers.AsyncHandler")
+              .getConstructor()
+              .newInstance();
+      Reflected.call(queue, "addHandler", bufferOfJboss(handlers));
+      Reflected.call(queue, "setAutoFlush", flushes);
+      handlers.fillLogs();
+
+      assertThat(write((Handler) queue)).isEqualTo(reach);
+      closeHandlers();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FileHandler, LOG", "AsyncFileHandler, UNKNOWN"})
+  void a_buffer_of_tomcat_counts_unless_it_is_behind_a_queue(String name, Reach reach)
+      throws Exception {
+    try (var handlers = new LoggingFramework("handlers", folder)) {
+      var handler =
+          (Handler)
+              handlers
+                  .load("org.apache.juli." + name)
+                  .getConstructor(String.class, String.class, String.class)
+                  .newInstance(folder.toString(), "catalina", ".log");
+      var ofFiles = handlers.load("org.apache.juli.FileHandler");
+      var bufferSize = ofFiles.getDeclaredField("bufferSize");
+      bufferSize.setAccessible(true);
+      bufferSize.set(handler, 8192);
+      Reflected.call(handler, "open");
+
+      assertThat(write(handler)).isEqualTo(reach);
+      closeHandlers();
+    }
+  }
+
+  private Handler bufferOfJboss(LoggingFramework handlers) throws Exception {
+    var handler =
+        (Handler)
+            handlers
+                .load("org.jboss.logmanager.handlers.FileHandler")
+                .getConstructor(String.class)
+                .newInstance(file().toString());
+    handler.setFormatter(new SimpleFormatter());
+    Reflected.call(handler, "setAutoFlush", false);
+    return handler;
+  }
+
+  private OutputStream failingFile() throws IOException {
+    return new FileOutputStream(file().toFile(), true) {
+      @Override
+      public void flush() throws IOException {
+        throw new IOException("a test lets this flush fail");
+      }
+    };
+  }
+
+  private Path file() {
+    return folder.resolve("buffered.log");
+  }
+
+  private LoggingFramework started(String name, String root) throws Exception {
+    var framework = new LoggingFramework(name, folder, "INFO", root).useSlf4j();
+    if (name.equals("log4j2")) {
+      framework.useLog4j();
+    }
+    framework.fillLogs();
+    return framework;
+  }
+
+  private static Object logger(LoggingFramework framework, String name) throws Exception {
+    return framework
+        .load("org.slf4j.LoggerFactory")
+        .getMethod("getLogger", String.class)
+        .invoke(null, name);
+  }
+
+  private static Object appender(LoggingFramework framework) throws Exception {
+    var root = logger(framework, "ROOT");
+    var wrapped = Reflected.fieldOrNull(root, "logger");
+    return Reflected.call(wrapped == null ? root : wrapped, "getAppender", "BUFFERED");
+  }
+
+  private static Reach write(LoggingFramework framework) {
+    return framework.log(new Slf4jLogging("")).write(TEXT);
+  }
+
+  private Reach write(Handler handler) {
+    jul.setUseParentHandlers(false);
+    jul.setLevel(Level.INFO);
+    jul.addHandler(handler);
+    return LoggingFramework.log(ClassLoader.getPlatformClassLoader(), new JulLogging()).write(TEXT);
+  }
+}
