@@ -87,15 +87,17 @@ class PackagedServersIT {
     assertOnlyLog("jul.log", server(merged(LOG4J), "jul", "log4j1", "slf4j").option(JUL_FILE));
   }
 
-  @Test
-  void the_console_of_a_librarys_log4j_1_takes_nothing_from_that_of_the_jdk() throws Exception {
-    configureLog4j1("ConsoleAppender");
+  @ParameterizedTest
+  @ValueSource(strings = {"ConsoleAppender", "varia.NullAppender"})
+  void a_librarys_log_without_a_file_takes_nothing_from_the_console_of_the_jdk(String appender)
+      throws Exception {
+    configureLog4j1(appender);
     try (var receiver = new Receiver();
         var process = server(merged(LOG4J), "jul", "log4j1").agent(settings(receiver)).start()) {
       receiver.awaitAny();
 
-      assertThat(process.out()).isEqualTo("INFO - starts\n");
-      assertThat(process.err()).containsOnlyOnce(DISCLOSURE);
+      assertThat(process.out()).doesNotContain(DISCLOSURE);
+      assertThat(process.err()).containsOnlyOnce(DISCLOSURE).contains("usage.telemetry info");
     }
   }
 
@@ -125,19 +127,26 @@ class PackagedServersIT {
   @Test
   void unused_logging_libraries_stay_unused_and_nothing_is_sent_without_a_console()
       throws Exception {
+    assertNothingIsSent(server(merged(LOG4J)));
+    assertThat(directory).isDirectoryNotContaining("glob:**/log4j?.log");
+  }
+
+  @Test
+  void a_log_that_may_not_grow_shows_nothing() throws Exception {
+    Files.write(directory.resolve("log4j1.log"), new byte[1 << 20]);
+
+    assertNothingIsSent(server(merged(LOG4J), "log4j1").under("prlimit", "--fsize=" + (1 << 20)));
+  }
+
+  private static void assertNothingIsSent(JavaCommand server) throws IOException {
     try (var receiver = new Receiver();
-        var process =
-            withoutConsole(server(merged(LOG4J)))
-                .agent(settings(receiver))
-                .keepingLedger()
-                .start()) {
+        var process = withoutConsole(server).agent(settings(receiver)).keepingLedger().start()) {
       Wait.until(
           () ->
               Files.exists(process.ledger())
                   && Files.readString(process.ledger()).contains("it could not be shown"));
 
       assertThat(receiver.bodies()).isEmpty();
-      assertThat(directory).isDirectoryNotContaining("glob:**/log4j?.log");
     }
   }
 

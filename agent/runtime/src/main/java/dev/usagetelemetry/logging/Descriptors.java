@@ -51,15 +51,28 @@ final class Descriptors {
   }
 
   /**
-   * Classifies a log file: {@code UNKNOWN} if its disk is full, else {@code CONSOLE} if standard
+   * Classifies a log file: {@code UNKNOWN} if it cannot grow, else {@code CONSOLE} if standard
    * output or standard error leads to the same file, else {@code LOG}.
    */
   static Reach ofReadableFile(File file) {
-    // On a full disk the text may be lost, since logging frameworks hide failed writes.
-    if (file.isFile() && file.getFreeSpace() == 0 && file.getTotalSpace() > 0) {
+    // The text may be lost then, since logging frameworks hide failed writes.
+    if (file.isFile()
+        && ((file.getFreeSpace() == 0 && file.getTotalSpace() > 0) || isAtSizeLimit(file))) {
       return Reach.UNKNOWN;
     }
     return isTargetOf(1, file) || isTargetOf(2, file) ? Reach.CONSOLE : Reach.LOG;
+  }
+
+  /** Returns whether a file has the size that {@code ulimit -f} allows on Linux. */
+  private static boolean isAtSizeLimit(File file) {
+    try {
+      var limits = SystemFile.text(new File("/proc/self/limits"));
+      var name = "Max file size";
+      var soft = limits.substring(limits.indexOf(name) + name.length()).strip().split(" ", 2)[0];
+      return !soft.equals("unlimited") && file.length() >= Long.parseLong(soft);
+    } catch (IOException | RuntimeException noLimit) {
+      return false;
+    }
   }
 
   /**

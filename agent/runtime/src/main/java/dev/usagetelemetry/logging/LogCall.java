@@ -24,10 +24,7 @@ public interface LogCall {
     return true;
   }
 
-  /**
-   * Returns whether a library may have started this logging beside the server's own. Such a log
-   * gets the text only if there is no other, apart from the JDK's console.
-   */
+  /** Returns whether a library may have started this logging beside the server's own. */
   default boolean isFallback() {
     return false;
   }

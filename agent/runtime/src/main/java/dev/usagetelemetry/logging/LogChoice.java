@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * one gets it, since most lead to the same appenders.
  *
  * <p>That is the first log that may show the text. A {@linkplain LogCall#isFallback fallback} comes
- * after all others, but before the JDK's console, which exists even if the server never uses it.
+ * after all others. With a file, it comes before the JDK's console, which exists even if the server
+ * never uses it.
  *
  * <p>This class sets the thread's context class loader, by which frameworks pick their context and
  * load plug-ins. The caller restores it.
@@ -22,9 +23,8 @@ final class LogChoice {
       return route instanceof JulLogging && expected.isOnlyConsole();
     }
 
-    /** Many libraries bring a {@code log4j.properties} with a console, so that proves nothing. */
-    boolean beatsJdkConsole() {
-      return !(route instanceof Log4j1Logging && expected.isOnlyConsole());
+    boolean hasFile() {
+      return expected.isShown() && !expected.isOnlyConsole();
     }
   }
 
@@ -51,7 +51,7 @@ final class LogChoice {
   boolean replaces(LogChoice other) {
     return other.chosen == null
         ? chosen != null || isAnyLoggerOff
-        : chosen != null && !chosen.isJdkConsole();
+        : chosen != null && chosen.expected().isShown() && !chosen.isJdkConsole();
   }
 
   /** Writes the text to the chosen log, or to the next best if that throws. */
@@ -80,7 +80,7 @@ final class LogChoice {
         continue;
       }
       if (log.call().isFallback()) {
-        fallback = fallback == null ? log : fallback;
+        fallback = fallback == null || (log.hasFile() && !fallback.hasFile()) ? log : fallback;
       } else if (log.isJdkConsole()) {
         jdkConsole = log;
       } else {
@@ -88,9 +88,7 @@ final class LogChoice {
         return jdkConsole == null ? log : jdkConsole;
       }
     }
-    return jdkConsole == null || (fallback != null && fallback.beatsJdkConsole())
-        ? fallback
-        : jdkConsole;
+    return jdkConsole == null || (fallback != null && fallback.hasFile()) ? fallback : jdkConsole;
   }
 
   private @Nullable Candidate candidate(LogRoute route) {

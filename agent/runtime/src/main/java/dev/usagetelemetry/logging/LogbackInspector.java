@@ -82,13 +82,23 @@ final class LogbackInspector extends AppenderInspector {
       return ofSifting(appender);
     } else if (KnownCode.isA(appender, "ch.qos.logback.core.OutputStreamAppender")) {
       var encoder = Reflected.get(appender, "getEncoder");
-      // Before Logback 1.2, the encoder has this setting.
-      var flushing = Reflected.has(appender, "isImmediateFlush", 0) ? appender : encoder;
-      var isFlushed = Reflected.isTrue(flushing, "isImmediateFlush") || tryFlush(appender);
+      var stream = Reflected.call(appender, "getOutputStream");
+      var isFlushed =
+          stream != null
+              && !isRecovering(stream)
+              && (!isBuffered(appender, encoder) || tryFlush(appender));
       return StreamInspector.of(appender, isFlushed)
           .and(FormattedText.holds(encoded(encoder), text));
     }
     return Reach.UNKNOWN;
+  }
+
+  /** The console's stream flushes by itself. Before Logback 1.2, the encoder has the setting. */
+  private static boolean isBuffered(Object appender, Object encoder)
+      throws ReflectiveOperationException {
+    return !KnownCode.isA(appender, "ch.qos.logback.core.ConsoleAppender")
+        && (Boolean.FALSE.equals(Reflected.fieldOrNull(appender, "immediateFlush"))
+            || Boolean.FALSE.equals(Reflected.fieldOrNull(encoder, "immediateFlush")));
   }
 
   @Override
@@ -99,9 +109,7 @@ final class LogbackInspector extends AppenderInspector {
     lock.lock();
     try {
       var stream = Reflected.get(appender, "getOutputStream");
-      if (!isRecovering(stream)) {
-        Reflected.call(stream, "flush");
-      }
+      Reflected.call(stream, "flush");
       return !isRecovering(stream);
     } finally {
       lock.unlock();
