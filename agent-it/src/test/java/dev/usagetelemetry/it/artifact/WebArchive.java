@@ -41,7 +41,13 @@ public final class WebArchive {
 
   /** An application that no server can start: its listener class does not exist. */
   public static WebArchive failing() {
-    return new WebArchive("<listener><listener-class>nowhere.Listener</listener-class></listener>");
+    return withListener("nowhere.Listener");
+  }
+
+  /** An application whose start and stop call this class. */
+  public static WebArchive withListener(String className) {
+    return new WebArchive(
+        "<listener><listener-class>" + className + "</listener-class></listener>");
   }
 
   /** Adds a file, such as a server's own descriptor. */

@@ -163,7 +163,9 @@ public final class Answers {
               : status.sender(),
           answer);
       var isOwn = context.profiles().ownIds(context.settings().brandedFor()).contains(profile.id());
-      var warnings = CaptureWarnings.of(profile, server.captured());
+      var warnings =
+          CaptureWarnings.of(
+              profile, server.captured(), new AllLoadedClasses(context.instrumentation()));
       if (isOwn && !warnings.isEmpty()) {
         writeTexts(WARNINGS, warnings, answer);
       }

@@ -1,12 +1,15 @@
 package dev.usagetelemetry.attach;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.SettledCapture;
+import dev.usagetelemetry.capture.LiveCopies;
+import dev.usagetelemetry.capture.SettledCapture.Seen;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
+import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.Profile;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +19,13 @@ final class CaptureWarnings {
   private CaptureWarnings() {}
 
   /** Returns what each doubtful capture has seen and what to do about it, by the capture's name. */
-  static Map<String, String> of(Profile profile, CapturedObjects captured) {
+  static Map<String, String> of(Profile profile, CapturedObjects captured, JvmClasses jvm) {
+    var copies = new LiveCopies(captured, jvm).ofProduct();
     var warnings = new LinkedHashMap<String, String>();
     for (var hook : profile.hooks()) {
       var warning =
           hook.effect() == Effect.KEEP_SETTLED
-              ? ofSettled(captured.settled(hook.slot()), profile)
+              ? ofSettled(seen(hook.slot(), captured, copies), profile)
               : ofSet(hook, captured);
       if (warning != null) {
         warnings.put(hook.slot(), warning);
@@ -30,10 +34,20 @@ final class CaptureWarnings {
     return warnings;
   }
 
-  private static @Nullable String ofSettled(@Nullable SettledCapture capture, Profile profile) {
+  /** Returns the most doubtful thing that a copy's settled capture has seen. */
+  private static Seen seen(String slot, CapturedObjects ofJvm, List<CapturedObjects> copies) {
+    var worst =
+        copies.stream().map(copy -> copy.seen(slot)).max(Seen::compareTo).orElse(Seen.NOTHING);
+    // A later war's object always comes after the start, and a removed war takes its object along.
+    return worst.compareTo(Seen.ONE_AFTER_START) > 0 || worst == ofJvm.seen(slot)
+        ? worst
+        : Seen.ONE;
+  }
+
+  private static @Nullable String ofSettled(Seen seen, Profile profile) {
     var advice =
         " capture the object that owns the right one, or delete this capture and its fields.";
-    return switch (capture == null ? SettledCapture.Seen.NOTHING : capture.seen()) {
+    return switch (seen) {
       case NOTHING ->
           "has seen no object. Delete this capture and its fields, unless it is a lazy bean or needs"
               + " another configuration: the object of one request does not describe the server.";

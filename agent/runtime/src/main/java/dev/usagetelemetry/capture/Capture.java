@@ -1,6 +1,9 @@
 package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Hook.Effect;
+import dev.usagetelemetry.model.Hook.Meaning;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,31 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
 
   volatile @Nullable CapturedObject kept;
 
+  /** Returns a hook's capture from a concurrent map, to which it is added if it is new. */
+  static Capture of(Hook hook, Map<String, Capture> captures, ServerRun run) {
+    var known = captures.get(hook.slot());
+    if (known != null) {
+      return known;
+    }
+    // With constructors here, the verifier would load each subclass at every start.
+    Capture fresh;
+    if (hook.effect() == Effect.KEEP_LATEST || isOldestServer(hook)) {
+      fresh = new LatestCapture();
+    } else if (hook.effect() == Effect.KEEP_FIRST) {
+      fresh = FirstCapture.create(run);
+    } else {
+      fresh =
+          hook.effect() == Effect.KEEP_SETTLED ? SettledCapture.create(run) : SetCapture.create();
+    }
+    known = captures.putIfAbsent(hook.slot(), fresh);
+    return known == null ? fresh : known;
+  }
+
+  /** Returns whether a {@link ServerQueue} fills this hook's capture. */
+  static boolean isOldestServer(Hook hook) {
+    return hook.meaning() == Meaning.STARTED && hook.effect() == Effect.KEEP_FIRST;
+  }
+
   /**
    * Takes the object of a hook, on the server's thread.
    *
@@ -23,6 +51,11 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
    * @return whether the object makes up for an earlier one that the hook could not read
    */
   abstract boolean keep(Hook hook, Class<?> woven, Object object);
+
+  /** Returns true if {@link #keep} would not change what a copy reads. Takes no lock. */
+  boolean ignores(Object object) {
+    return false;
+  }
 
   /** The server has started, and serves since this value of {@link System#nanoTime}. */
   void started(long since) {}

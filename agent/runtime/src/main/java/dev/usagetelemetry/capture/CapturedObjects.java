@@ -1,9 +1,10 @@
 package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.model.Hook;
-import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link Capture}s of one profile, each under its name (its slot). Apart from small values such
  * as numbers, they refer to their objects weakly; {@link Retention} decides which are kept alive.
+ *
+ * <p>These captures span the JVM. Each {@link Copy} also has its own, which {@link LiveCopies}
+ * shows as views of this class.
  *
  * <p>The server's threads write here, and the agent's threads read.
  */
@@ -23,8 +27,12 @@ public final class CapturedObjects {
   private final Map<String, String> unknown;
 
   private final ServerRun run;
-  private final HostClass host;
+  final HostClass host;
   private final ServerQueue queue;
+  final Copies copies;
+
+  /** The objects of the whole JVM: this object, unless it is the view of one copy. */
+  private final CapturedObjects ofJvm;
 
   public CapturedObjects() {
     captures = new ConcurrentHashMap<>();
@@ -32,18 +40,19 @@ public final class CapturedObjects {
     run = new ServerRun(this);
     host = new HostClass(new LoadersInUse(), null);
     queue = new ServerQueue(host);
+    copies = new Copies(run, host.loaders);
+    ofJvm = this;
   }
 
-  /**
-   * Creates a view of the same captured objects that looks up classes and resources through the
-   * class loader of {@code woven}, one application's copy of a hooked class.
-   */
-  public CapturedObjects(CapturedObjects all, Class<?> woven) {
-    captures = all.captures;
+  /** Creates the view of one copy, which finds classes and resources near {@code woven}. */
+  CapturedObjects(CapturedObjects all, @Nullable Class<?> woven, Map<String, Capture> captures) {
+    this.captures = captures;
     unknown = all.unknown;
     run = all.run;
     host = new HostClass(all.loaders(), woven);
     queue = all.queue;
+    copies = all.copies;
+    ofJvm = all;
   }
 
   public ServerRun run() {
@@ -54,51 +63,59 @@ public final class CapturedObjects {
     return queue;
   }
 
+  /** Returns the captures of the JVM and of each copy, all of which follow the server's run. */
   Collection<Capture> captures() {
-    return captures.values();
+    var all = new ArrayList<>(captures.values());
+    for (var copy : copies.loaded()) {
+      all.addAll(copy.captures.values());
+    }
+    return all;
+  }
+
+  Map<String, Capture> sets() {
+    var sets = new HashMap<>(captures);
+    sets.values().removeIf(capture -> !(capture instanceof SetCapture));
+    return sets;
   }
 
   public void keep(Hook hook, Class<?> woven, @Nullable Object object) {
-    var isQueued = object != null && isOldestServer(hook);
+    var isQueued = object != null && Capture.isOldestServer(hook);
     host.recordHook(woven, isQueued ? Meaning.NOTHING : hook.meaning());
-    if (object != null && isQueued) {
-      queue.add(captureOf(hook), woven, object);
-    } else if (object != null) {
-      keepObject(hook, woven, object);
+    var copy = copies.of(woven, object);
+    copy.signal(hook, woven, object);
+    if (object != null) {
+      store(hook, woven, object, copy);
     }
   }
 
   /** Stores an object, without taking the hook's class for the server's. */
   public void keepObject(Hook hook, Class<?> woven, Object object) {
-    if (captureOf(hook).keep(hook, woven, object)) {
+    store(hook, woven, object, copies.of(woven, object));
+  }
+
+  private void store(Hook hook, Class<?> woven, Object object, Copy copy) {
+    var capture = Capture.of(hook, captures, run);
+    if (Capture.isOldestServer(hook)) {
+      queue.add(capture, woven, object);
+    } else if (capture.keep(hook, woven, object)) {
       unknown.remove(hook.slot());
     }
+    copy.keep(hook, woven, object, capture);
   }
 
-  private static boolean isOldestServer(Hook hook) {
-    return hook.meaning() == Meaning.STARTED && hook.effect() == Effect.KEEP_FIRST;
-  }
-
-  private Capture captureOf(Hook hook) {
-    var known = captures.get(hook.slot());
-    if (known != null) {
-      return known;
-    }
-    Capture fresh;
-    if (hook.effect() == Effect.KEEP_LATEST || isOldestServer(hook)) {
-      fresh = new LatestCapture();
-    } else if (hook.effect() == Effect.KEEP_FIRST) {
-      fresh = new FirstCapture(run);
-    } else {
-      fresh = hook.effect() == Effect.KEEP_SETTLED ? new SettledCapture(run) : new SetCapture();
-    }
-    known = captures.putIfAbsent(hook.slot(), fresh);
-    return known == null ? fresh : known;
+  /** Returns whether this view lacks a capture because only copies that have ended had it. */
+  public boolean hasEnded(String slot) {
+    return ofJvm.captures.containsKey(slot) && !captures.containsKey(slot);
   }
 
   /** Returns what a settled capture has seen; null for nothing, and for any other capture. */
   public @Nullable SettledCapture settled(String slot) {
     return captures.get(slot) instanceof SettledCapture capture ? capture : null;
+  }
+
+  public SettledCapture.Seen seen(String slot) {
+    var capture = settled(slot);
+    return capture == null ? SettledCapture.Seen.NOTHING : capture.seen();
   }
 
   private @Nullable WeakIdentitySet set(String slot) {

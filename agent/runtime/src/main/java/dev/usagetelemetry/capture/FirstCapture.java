@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A server that built the object before its start has its chance to replace it before the next
  * start. Any other server may still build its own. After a restart or a redeployment, an object
  * that was passed over may be the new settings and no scratch copy, so the capture is in doubt.
+ *
+ * <p>The run's lock guards the fields. A hook that passes over an object takes no lock: it reads
+ * the volatile fields, and sets the two flags among them.
  */
 final class FirstCapture extends Capture {
 
@@ -20,15 +23,31 @@ final class FirstCapture extends Capture {
   }
 
   private final ServerRun run;
+
+  /** Whether the next object replaces the kept one. */
   private volatile Replaceable replaceable = Replaceable.NO;
+
+  /** The class whose hook has brought the kept object. */
   private volatile WeakReference<@Nullable Class<?>> keptIn = new WeakReference<>(null);
+
+  /** Whether an object was ignored that a server may still use. */
   private volatile boolean hasPassedOver;
+
+  /** Whether the hook's class or the object's class has come in a second loader. */
   private volatile boolean hasSeenOtherCopy;
+
+  /** Whether another server has taken over since the last stop. */
   private boolean wasTakenOver;
+
+  /** When the kept object came, as a value of {@link System#nanoTime}. */
   private long keptAt;
 
-  FirstCapture(ServerRun run) {
+  private FirstCapture(ServerRun run) {
     this.run = run;
+  }
+
+  static Capture create(ServerRun run) {
+    return new FirstCapture(run);
   }
 
   @Override

@@ -14,6 +14,7 @@ final class HostClass {
   final LoadersInUse loaders;
   private volatile @Nullable WeakReference<Class<?>> latest;
   private volatile @Nullable WeakReference<Class<?>> started;
+  private volatile @Nullable String firstPresent;
 
   HostClass(LoadersInUse loaders, @Nullable Class<?> woven) {
     this.loaders = loaders;
@@ -35,12 +36,20 @@ final class HostClass {
       var first = known == null ? null : known.get();
       if (meaning == Meaning.STARTED || first == null || first.getName().equals(woven.getName())) {
         started = reference;
+        if (meaning == Meaning.PRESENT && firstPresent == null) {
+          firstPresent = woven.getName();
+        }
       }
     }
   }
 
   void recordStart(WeakReference<Class<?>> woven) {
     started = woven;
+  }
+
+  /** Returns the name of the first class of a short profile's product; null for other profiles. */
+  @Nullable String firstPresent() {
+    return firstPresent;
   }
 
   boolean isGone() {

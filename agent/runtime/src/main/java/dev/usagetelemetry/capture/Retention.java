@@ -30,7 +30,7 @@ public final class Retention {
    * loader. Call this on the thread on which the hook has fired.
    */
   public void keep(CapturedObjects objects, Hook hook, Class<?> woven, Object taken) {
-    var held = byProfile.get(hook.profile());
+    var held = objects.run().holder();
     if (held == null) {
       var fresh = new HeldCaptures(objects, loaders, jvm);
       var other = byProfile.putIfAbsent(hook.profile(), fresh);

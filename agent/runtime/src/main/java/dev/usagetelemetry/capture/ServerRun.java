@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows whether a product's server runs. Hooks, platforms and ports tell this class, and it tells
- * the captures and the code that holds their objects. No other class keeps a copy of this state.
+ * the captures and the code that holds their objects.
  *
  * <p>A run is <i>new</i> until its first start, and then <i>running</i>. A stop makes it
  * <i>stopped</i> until the next start. It is <i>idle</i> once the last server has left a set that
@@ -141,6 +141,10 @@ public final class ServerRun {
         known.stopped();
       }
     }
+  }
+
+  @Nullable HeldCaptures holder() {
+    return holder;
   }
 
   void setHolder(HeldCaptures holder) {

@@ -14,6 +14,10 @@ final class SetCapture extends Capture {
 
   final WeakIdentitySet objects = new WeakIdentitySet();
 
+  static Capture create() {
+    return new SetCapture();
+  }
+
   @Override
   boolean keep(Hook hook, Class<?> woven, Object object) {
     if (hook.effect() == Hook.Effect.DROP) {

@@ -8,12 +8,19 @@ import dev.usagetelemetry.reflect.Proxies;
  * so an object may be replaced until the server has started. After that, nothing shows whether a
  * further object is a reload or a scratch copy, so the capture becomes unknown and keeps neither.
  *
- * <p>An object from a newer copy of its class belongs to a new deployment, and begins anew. The
- * capture stays in doubt from then on, since the earlier deployment may still run.
+ * <p>A message's fields read the capture of each {@link Copy}. The JVM's capture, which an opt-out
+ * and the key of pseudonyms read, begins anew with each copy's first object, and stays in doubt
+ * from then on.
+ *
+ * <p>The run's lock guards each change, except that of {@code hasSeenProxy}. The volatile fields
+ * are read without it. Times are values of {@link System#nanoTime}.
  */
 public final class SettledCapture extends Capture {
 
-  /** What the capture has seen for the server's latest start, apart from proxies. */
+  /**
+   * What the capture has seen for the server's latest start, apart from proxies. After {@code
+   * NOTHING}, each value is more doubtful than the one before.
+   */
   public enum Seen {
     NOTHING,
     ONE,
@@ -23,17 +30,42 @@ public final class SettledCapture extends Capture {
   }
 
   private final ServerRun run;
+
+  /** The classes of the hooks and the objects so far. */
   private final ClassCopies copies = new ClassCopies();
-  private boolean hasObjectSinceStop;
+
+  /** Whether an object has come since the last stop or, without a stop, at all. */
+  private volatile boolean hasObjectSinceStop;
+
+  /** Whether the server that stopped last had built its object before its start. */
   private boolean cameBeforeLastStart;
+
+  /** When the first object of the current server came. */
   private long firstAt;
+
+  /** When the last object came, which a start that is noticed late compares with its own time. */
   private long latestAt;
+
+  /** How many objects the current server has had, and when. */
   private volatile Seen seen = Seen.NOTHING;
+
+  /** Whether a proxy was ever ignored, whose target may have the product's switch. */
   private volatile boolean hasSeenProxy;
+
+  /** Whether another copy's object has ever replaced one that may still be in use. */
   private volatile boolean hasSeenOtherCopy;
 
-  SettledCapture(ServerRun run) {
+  private SettledCapture(ServerRun run) {
     this.run = run;
+  }
+
+  static Capture create(ServerRun run) {
+    return new SettledCapture(run);
+  }
+
+  @Override
+  boolean ignores(Object object) {
+    return hasObjectSinceStop && (isUnknown() || isKept(object));
   }
 
   @Override

@@ -25,6 +25,7 @@ public final class WeakIdentitySet {
 
   private boolean full;
   private boolean hasMissedRemoval;
+  private boolean hasLostObject;
 
   /** Returns whether the set has overflowed. It then stays empty for good. */
   synchronized boolean isFull() {
@@ -60,6 +61,11 @@ public final class WeakIdentitySet {
     return keys.isEmpty();
   }
 
+  /** Returns whether each object was removed, and none was garbage collected instead. */
+  synchronized boolean wasEmptied() {
+    return isEmpty() && !hasLostObject && !full;
+  }
+
   public synchronized boolean contains(Object object) {
     return keys.containsKey(new Key(object, null));
   }
@@ -77,7 +83,7 @@ public final class WeakIdentitySet {
 
   private void expunge() {
     for (Reference<?> dead = cleared.poll(); dead != null; dead = cleared.poll()) {
-      keys.remove((Key) dead);
+      hasLostObject |= keys.remove((Key) dead) != null;
     }
   }
 

@@ -2,7 +2,6 @@ package dev.usagetelemetry.expression;
 
 import static dev.usagetelemetry.reflect.Comparing.text;
 
-import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.framework.SpringBeans;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Expr.Quantifier;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class Evaluation implements Expr.Visitor<Object, Object> {
 
   private final Readings readings;
-  private final CapturedObjects captured;
   private final Members members;
   private final Elements elements;
   private final ElementSteps several;
@@ -39,13 +37,11 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
 
   Evaluation(
       Readings readings,
-      CapturedObjects captured,
       Members members,
       Elements elements,
       LoadedClasses loadedClasses,
       DerivedFromText derived) {
     this.readings = readings;
-    this.captured = captured;
     this.members = members;
     this.elements = elements;
     this.several = new ElementSteps(members, elements);
@@ -92,12 +88,13 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
 
   @Override
   public @Nullable Object classOf(Expr.ClassOf expr, @Nullable Object it) {
-    return loadedClasses.find(expr.className(), captured.loader());
+    var host = readings.hostClass();
+    return loadedClasses.find(expr.className(), host == null ? null : host.getClassLoader());
   }
 
   @Override
   public @Nullable Object resource(Expr.Resource expr, @Nullable Object it) {
-    var host = captured.hostClass();
+    var host = readings.hostClass();
     return host == null || !Expr.Resource.isWithinClassPath(expr.path())
         ? null
         : readings.resource(host, expr.path(), expr.key());
@@ -205,7 +202,7 @@ final class Evaluation implements Expr.Visitor<Object, Object> {
    */
   private @Nullable Class<?> classNear(@Nullable Expr expr, @Nullable Object it) {
     if (expr == null) {
-      return captured.hostClass();
+      return readings.hostClass();
     }
     var value = value(expr, it);
     return value == null || value instanceof Class<?> ? (Class<?>) value : value.getClass();

@@ -11,11 +11,13 @@ import dev.usagetelemetry.model.Field.Alternatives;
 import dev.usagetelemetry.model.Field.Cases;
 import dev.usagetelemetry.model.Field.Source;
 import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.profile.CaptureNames;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
 import dev.usagetelemetry.reflect.Comparing;
+import dev.usagetelemetry.reflect.EndedLoaders;
 import dev.usagetelemetry.reflect.Members;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.reflect.Unwrapping;
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class Readings {
 
   private final Map<String, List<Expr>> lets;
-  private final CapturedObjects captured;
+  final CapturedObjects captured;
   private final Counts counts;
   private final Members members;
   private final Elements elements;
@@ -52,10 +54,11 @@ public final class Readings {
   private final Set<String> perElementLets;
   private final DerivedFromText derived;
   private final Map<String, Optional<Object>> letValues = new ConcurrentHashMap<>();
-  private final SkippedOperands skipped = new SkippedOperands();
+  private final SkippedOperands skipped;
   private final JvmClasses jvm;
   private @Nullable Field upstreamVersion;
   private boolean readsCurrentFiles;
+  private @Nullable CopyReaders copies;
 
   /**
    * Creates the evaluator for one report.
@@ -78,24 +81,52 @@ public final class Readings {
     this.elements = new Elements(members);
     this.derived = new DerivedFromText(lets);
     this.loadedClasses = new LoadedClasses(jvm);
-    this.evaluation = new Evaluation(this, captured, members, elements, loadedClasses, derived);
+    this.evaluation = new Evaluation(this, members, elements, loadedClasses, derived);
     this.perElementLets = PerElementLets.in(lets);
-    this.tolerant = new Readings(this);
+    this.skipped = new SkippedOperands();
+    this.tolerant = new Readings(this, captured, true);
   }
 
-  /** Creates the {@link #tolerant} twin of an evaluator. It has its own cache of named values. */
-  private Readings(Readings strict) {
-    this.counts = strict.counts;
-    this.jvm = strict.jvm;
-    this.lets = strict.lets;
-    this.captured = strict.captured;
-    this.members = strict.members;
-    this.elements = strict.elements;
-    this.derived = strict.derived;
-    this.loadedClasses = strict.loadedClasses;
-    this.evaluation = new Evaluation(this, captured, members, elements, loadedClasses, derived);
-    this.perElementLets = strict.perElementLets;
-    this.tolerant = this;
+  /**
+   * Creates a twin of an evaluator, for one copy or as its {@link #tolerant} variant. It has its
+   * own cache of named values.
+   */
+  private Readings(Readings original, CapturedObjects captured, boolean isTolerant) {
+    this.counts = original.counts;
+    this.jvm = original.jvm;
+    this.lets = original.lets;
+    this.captured = captured;
+    this.members = original.members;
+    this.elements = original.elements;
+    this.derived = original.derived;
+    this.loadedClasses = original.loadedClasses;
+    this.evaluation = new Evaluation(this, members, elements, loadedClasses, derived);
+    this.perElementLets = original.perElementLets;
+    this.upstreamVersion = original.upstreamVersion;
+    this.readsCurrentFiles = original.readsCurrentFiles;
+    this.skipped = isTolerant ? new SkippedOperands() : original.skipped;
+    this.tolerant = isTolerant ? this : new Readings(this, captured, true);
+  }
+
+  /** Returns the evaluator of one copy's view. It shares the counts, which reading has reset. */
+  public Readings ofCopy(CapturedObjects view) {
+    return view == captured ? this : new Readings(this, view, false);
+  }
+
+  /** Sets the views of the copies that count. Call this last before any reading. */
+  public Readings withCopies(Profile profile, List<CapturedObjects> views) {
+    copies = new CopyReaders(profile, this, views);
+    return this;
+  }
+
+  /** Returns the evaluators that have to agree on a field; none if all its copies have ended. */
+  public List<Readings> readersOf(Field field) {
+    return copies == null ? List.of(this) : copies.of(field);
+  }
+
+  /** Returns an evaluator for each copy that may have a version of its own. */
+  public List<Readings> readersOfVersion() {
+    return copies == null ? List.of(this) : copies.servers;
   }
 
   /**
@@ -115,16 +146,33 @@ public final class Readings {
     return this;
   }
 
+  /**
+   * Returns the server's class. Its loss is unknown to an opt-out, where absent could mean false.
+   */
+  @Nullable Class<?> hostClass() {
+    var host = captured.hostClass();
+    if (readsCurrentFiles && captured.isHostClassGone()) {
+      throw ReadingFailed.withheld(EndedLoaders.REASON);
+    }
+    return host;
+  }
+
   @Nullable String resource(Class<?> near, String path, String key) {
+    ReadingFailed.throwIfEnded(near);
     return readsCurrentFiles
         ? ClassPathFacts.resource(near, path, key)
         : captured.loaders().facts().resource(near, path, key, jvm);
   }
 
   @Nullable String manifest(Class<?> of, String key) {
-    return readsCurrentFiles
-        ? ClassPathFacts.manifest(of, key)
-        : captured.loaders().facts().manifest(of, key, jvm);
+    var value =
+        readsCurrentFiles
+            ? ClassPathFacts.manifest(of, key)
+            : captured.loaders().facts().manifest(of, key, jvm);
+    if (value == null) {
+      ReadingFailed.throwIfEnded(of);
+    }
+    return value;
   }
 
   /**
@@ -380,6 +428,8 @@ public final class Readings {
       throw new ReadingFailed(why);
     } else if (captured.isAmbiguous(capture)) {
       throw ReadingFailed.withheld("has had a further object since the server started");
+    } else if (captured.hasEnded(capture)) {
+      throw ReadingFailed.withheld(EndedLoaders.REASON);
     }
   }
 

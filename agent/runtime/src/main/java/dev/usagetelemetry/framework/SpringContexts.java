@@ -49,7 +49,7 @@ public final class SpringContexts {
    * Returns whether an object is a Spring application context that has not closed or failed. False
    * if that cannot be read.
    */
-  static boolean isOpen(Object captured) {
+  public static boolean isOpen(Object captured) {
     try {
       return contextType(captured) != null && !hasEnded(captured);
     } catch (ReadingFailed unknown) {

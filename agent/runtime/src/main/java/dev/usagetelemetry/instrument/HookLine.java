@@ -64,8 +64,10 @@ public final class HookLine {
 
   static Hook parse(String line) {
     var fields = line.split(TAB, -1);
+    var profile = fields[1].startsWith(SHARED) ? fields[1].substring(SHARED.length()) : fields[1];
+    // Each signal looks up its profile in several maps, which is faster with identical keys.
     return new Hook(
-        fields[1].startsWith(SHARED) ? fields[1].substring(SHARED.length()) : fields[1],
+        profile.intern(),
         fields[0].replace('/', '.'),
         Point.valueOf(fields[2]),
         fields[3],

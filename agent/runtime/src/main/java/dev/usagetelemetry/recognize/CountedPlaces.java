@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import dev.usagetelemetry.instrument.HookSite;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.reflect.EndedLoaders;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -38,7 +39,8 @@ public final class CountedPlaces {
   private boolean hasOneOf(List<Hook> places) {
     var loader = server.captured().loader();
     if (places.stream().anyMatch(server::hasPlaced)
-        || places.stream().anyMatch(hook -> HookSite.exists(hook, loader))) {
+        || (!EndedLoaders.includes(loader)
+            && places.stream().anyMatch(hook -> HookSite.exists(hook, loader)))) {
       return true;
     }
     var hooked = hooks.stream().map(Hook::className).collect(Collectors.toSet());

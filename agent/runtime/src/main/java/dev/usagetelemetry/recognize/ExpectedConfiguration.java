@@ -1,6 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.classpath.ClassFileSearch;
+import dev.usagetelemetry.reflect.EndedLoaders;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -83,7 +84,7 @@ public final class ExpectedConfiguration {
       loaders.add(server.captured().loader());
       server.threads().forEach(thread -> loaders.add(thread.getContextClassLoader()));
     }
-    loaders.remove(null);
+    loaders.removeIf(loader -> loader == null || EndedLoaders.includes(loader));
     return loaders;
   }
 }

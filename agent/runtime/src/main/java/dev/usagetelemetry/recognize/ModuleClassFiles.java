@@ -1,6 +1,7 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.reflect.EndedLoaders;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -76,7 +77,7 @@ final class ModuleClassFiles {
         // complain in Tomcat's log.
         return read(ofUrls.getURLs(), file);
       }
-      try (var in = loader.getResourceAsStream(file)) {
+      try (var in = EndedLoaders.includes(loader) ? null : loader.getResourceAsStream(file)) {
         return in == null ? null : in.readAllBytes();
       }
     } catch (IOException | URISyntaxException | RuntimeException closedOrGone) {

@@ -293,6 +293,11 @@ public final class Server {
     return hooks;
   }
 
+  /** Returns whether this very instance has fired before, which is quick enough for a hot hook. */
+  public boolean isRepeated(Hook hook) {
+    return hook.isIn(fired);
+  }
+
   boolean hasFired(Hook hook) {
     return fired.contains(hook);
   }

@@ -138,7 +138,10 @@ public final class Members {
       Field field;
       try {
         field = type.getDeclaredField(name);
-      } catch (NoSuchFieldException | LinkageError notHere) {
+      } catch (NoSuchFieldException notHere) {
+        continue;
+      } catch (LinkageError incompleteClassPath) {
+        ReadingFailed.throwIfEnded(type);
         continue;
       }
       if (isStatic == Modifier.isStatic(field.getModifiers()) && makeAccessible(field, type)) {
@@ -242,6 +245,7 @@ public final class Members {
     try {
       declared = type.getDeclaredMethods();
     } catch (LinkageError incompleteClassPath) {
+      ReadingFailed.throwIfEnded(type);
       return null;
     }
     @Nullable Method found = null;

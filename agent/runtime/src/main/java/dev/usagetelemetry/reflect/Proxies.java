@@ -154,6 +154,7 @@ public final class Proxies {
    */
   private static boolean hasClassFile(Class<?> type) {
     return !PureCalls.isJdk(type)
+        && !EndedLoaders.includes(type.getClassLoader())
         && type.getResource("/" + type.getName().replace('.', '/') + ".class") != null;
   }
 }

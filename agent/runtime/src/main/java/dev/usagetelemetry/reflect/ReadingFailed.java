@@ -90,6 +90,15 @@ public final class ReadingFailed extends RuntimeException {
     return this;
   }
 
+  /**
+   * Withholds a value that needs the loader of this class, if a container has ended that loader.
+   */
+  public static void throwIfEnded(Class<?> type) {
+    if (EndedLoaders.includes(type.getClassLoader())) {
+      throw withheld(EndedLoaders.REASON);
+    }
+  }
+
   /** Throws if the current thread was canceled because its reading has timed out. */
   public static void throwIfCancelled() {
     if (AgentThread.isCancelled()) {

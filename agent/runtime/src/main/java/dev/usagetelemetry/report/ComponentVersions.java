@@ -34,7 +34,9 @@ final class ComponentVersions {
 
   ComponentVersions(List<MessageAssembler.Embedded> others) {
     for (var other : others) {
-      copies.computeIfAbsent(keyOf(other.profile()), none -> new ArrayList<>()).add(other);
+      for (var copy : other.copies()) {
+        copies.computeIfAbsent(keyOf(copy.profile()), none -> new ArrayList<>()).add(copy);
+      }
     }
   }
 
@@ -62,7 +64,8 @@ final class ComponentVersions {
           for (var at = 0; at < ofProduct.size(); at++) {
             var name = nameOfReading(key, at);
             var copy = ofProduct.get(at);
-            if (copy.profile().message().get("version") instanceof Field field) {
+            if (!copy.hasAbandonedServer()
+                && copy.profile().message().get("version") instanceof Field field) {
               all.put(
                   name,
                   () -> {

@@ -6,6 +6,7 @@ import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.VersionText;
+import dev.usagetelemetry.reflect.EndedLoaders;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,9 +32,38 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     this.pseudonyms = pseudonyms;
   }
 
+  /** Returns the value on which all copies of the product agree, and withholds any other. */
   Optional<MessagePart> read(Field field) {
-    var reading = readings.read(field);
+    var copies = readings.readersOf(field);
+    if (copies.isEmpty()) {
+      throw ReadingFailed.withheld(EndedLoaders.REASON);
+    }
+    var value = read(field, copies.get(0));
+    for (var copy : copies.subList(1, copies.size())) {
+      var other = read(field, copy);
+      if (!other.equals(value) && !isBetween(value, other, read(field, copies.get(0)))) {
+        throw ReadingFailed.withheld("differs between the deployed copies of the product");
+      }
+    }
+    return value;
+  }
+
+  private Optional<MessagePart> read(Field field, Readings copy) {
+    var reading = copy.read(field);
     return reading == null ? Optional.empty() : reading.accept(this);
+  }
+
+  /** Returns whether three readings in a row can be those of one number that changes. */
+  private static boolean isBetween(
+      Optional<MessagePart> before, Optional<MessagePart> other, Optional<MessagePart> after) {
+    return (numberIn(other) - numberIn(before)) * (numberIn(after) - numberIn(other)) >= 0;
+  }
+
+  private static double numberIn(Optional<MessagePart> part) {
+    if (part.orElse(null) instanceof Value.Whole whole) {
+      return (double) whole.value();
+    }
+    return part.orElse(null) instanceof Value.Count count ? (double) count.value() : Double.NaN;
   }
 
   @Override

@@ -119,12 +119,26 @@ public final class MessageAssembler {
   }
 
   /**
-   * One deployed copy of another product that runs inside the server, such as a servlet container.
+   * Another product that runs inside the server, such as a servlet container.
    *
    * @param addsSections whether the product adds its own sections to the message, besides its
    *     version
+   * @param hasAbandonedServer whether a copy has ended but still serves, with an unknown version
    */
-  public record Embedded(Profile profile, Readings readings, boolean addsSections) {
+  public record Embedded(
+      Profile profile, Readings readings, boolean addsSections, boolean hasAbandonedServer) {
+
+    /** Returns an entry for each copy that counts, and one more for all abandoned servers. */
+    List<Embedded> copies() {
+      var copies = new ArrayList<Embedded>();
+      readings
+          .readersOfVersion()
+          .forEach(copy -> copies.add(new Embedded(profile, copy, false, false)));
+      if (hasAbandonedServer) {
+        copies.add(this);
+      }
+      return copies;
+    }
 
     Gate gate(Supplier<Pseudonyms> pseudonyms) {
       return new Gate(readings, pseudonyms);
@@ -184,8 +198,9 @@ public final class MessageAssembler {
                   entries(others),
                   parts,
                   (key, field) ->
-                      readingsFor(key, own, others)
-                          .dependsOnGoneObject(field.source().expressions())))
+                      readingsFor(key, own, others).readersOf(field).stream()
+                          .anyMatch(
+                              copy -> copy.dependsOnGoneObject(field.source().expressions()))))
           : report;
     }
   }
@@ -329,7 +344,8 @@ public final class MessageAssembler {
         (key, entry) -> {
           var readings = readingsFor(key, own, others);
           var gate = new Gate(readings, pseudonyms);
-          Function<Field, String> whyAbsent = explains ? new Absence(readings)::why : null;
+          Function<Field, String> whyAbsent =
+              explains ? field -> new Absence(readings.readersOf(field).get(0)).why(field) : null;
           all.put(key, () -> PartResult.read(key, entry, gate, whyAbsent, swallowed));
         });
     return all;

@@ -194,8 +194,9 @@ final class SignalHandler implements SignalReceiver {
       return;
     }
     var server = server(hook);
-    var isFirst = !server.hasCaptured(hook);
-    var isDue = server.acceptSignal(hook);
+    var isRepeated = server.isRepeated(hook);
+    var isFirst = !isRepeated && !server.hasCaptured(hook);
+    var isDue = isRepeated || server.acceptSignal(hook);
     // Settings may be built before main, so a settled capture keeps an object that comes early.
     if (!isDue && hook.effect() != Hook.Effect.KEEP_SETTLED) {
       return;

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.wiring;
 
 import dev.usagetelemetry.capture.CapturedObjects;
+import dev.usagetelemetry.capture.LiveCopies;
 import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.Readings;
-import dev.usagetelemetry.framework.Deployment;
+import dev.usagetelemetry.framework.SpringContexts;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Field;
-import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.CountedPlaces;
 import dev.usagetelemetry.recognize.Server;
@@ -40,7 +40,7 @@ final class ServerReaders {
     var profile = context.profiles().get(server.profile());
     return new MessageAssembler(
         profile,
-        occasion -> forReport(profile, occasion),
+        occasion -> forReport(profile, occasion, copies().ofProduct()),
         this::embedded,
         server::uptimeNanos,
         Clock.systemUTC(),
@@ -59,14 +59,9 @@ final class ServerReaders {
    *     message
    */
   Readings readings(Profile profile, boolean endsPeriod) {
-    return readings(profile, endsPeriod, server.captured(), classes);
-  }
-
-  private Readings readings(
-      Profile profile, boolean endsPeriod, CapturedObjects captured, JvmClasses visible) {
     return new Readings(
         profile.lets(),
-        captured,
+        server.captured(),
         Counts.read(
             server.counters(),
             profile.hooks(),
@@ -74,11 +69,16 @@ final class ServerReaders {
             endsPeriod,
             new CountedPlaces(profile.hooks(), server, classes)::exist),
         type -> Modules.open(context.instrumentation(), type),
-        visible);
+        classes);
   }
 
-  private Readings forReport(Profile profile, Occasion occasion) {
-    return markingDistributors(profile, readings(profile, occasion == Occasion.MESSAGE));
+  LiveCopies copies() {
+    return new LiveCopies(server.captured(), classes);
+  }
+
+  private Readings forReport(Profile profile, Occasion occasion, List<CapturedObjects> copies) {
+    return markingDistributors(profile, readings(profile, occasion == Occasion.MESSAGE))
+        .withCopies(profile, copies);
   }
 
   /**
@@ -94,21 +94,23 @@ final class ServerReaders {
     return readings;
   }
 
-  private List<Readings> ofEachCopy(
-      Profile profile, Occasion occasion, List<Deployment> deployments) {
-    var endsPeriod = occasion == Occasion.MESSAGE;
-    return deployments.isEmpty()
-        ? List.of(forReport(profile, occasion))
-        : deployments.stream()
-            .map(each -> readings(profile, endsPeriod, each.captured(), each.classes()))
-            .map(readings -> markingDistributors(profile, readings))
-            .toList();
+  /**
+   * Returns the copies of this product that run inside another server. A framework that never
+   * starts, such as Spring Boot in a war, runs while it has an open application context.
+   */
+  private List<CapturedObjects> running(LiveCopies copies) {
+    if (server.hasEverStarted()) {
+      return server.isRunning() || copies.isAnyOfSeveralStarted()
+          ? copies.ofComponent()
+          : List.of();
+    }
+    return copies.ofComponent().stream().filter(this::hasOpenContext).toList();
   }
 
-  private List<Deployment> deployments() {
-    return server.hasEverStarted()
-        ? List.of()
-        : Deployment.open(server.captured(), server.configurationHooks(), classes);
+  private boolean hasOpenContext(CapturedObjects copy) {
+    return server.configurationHooks().stream()
+        .flatMap(hook -> copy.all(hook.slot()).stream())
+        .anyMatch(SpringContexts::isOpen);
   }
 
   /**
@@ -119,17 +121,20 @@ final class ServerReaders {
     var embedded = new ArrayList<Embedded>();
     for (var other : new TreeMap<>(context.servers()).values()) {
       var readers = new ServerReaders(context, other);
-      var deployments = readers.deployments();
-      if (other != server && (other.isRunning() || !deployments.isEmpty())) {
+      var copies = readers.copies();
+      var running = readers.running(copies);
+      var isAbandoned = copies.hasAbandonedServer();
+      if (other != server && (other.isRunning() || !running.isEmpty() || isAbandoned)) {
         try {
           var profile = context.profiles().get(other.profile());
           if (isNeeded(profile, occasion)
               && !context
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {
-            for (var readings : readers.ofEachCopy(profile, occasion, deployments)) {
-              embedded.add(new Embedded(profile, readings, context.addsSections(profile.header())));
-            }
+            var readings = readers.forReport(profile, occasion, running);
+            var hasStopped = other.hasEverStarted() && !other.isRunning();
+            var addsSections = !hasStopped && context.addsSections(profile.header());
+            embedded.add(new Embedded(profile, readings, addsSections, isAbandoned));
           }
         } catch (IOException gone) {
           // Leave this product out: its profile is unreadable, since the agent's jar was replaced

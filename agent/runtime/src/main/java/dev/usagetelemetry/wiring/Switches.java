@@ -1,9 +1,12 @@
 package dev.usagetelemetry.wiring;
 
+import dev.usagetelemetry.capture.LiveCopies;
+import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.framework.Configurations;
 import dev.usagetelemetry.framework.UnreadApplications;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.instrument.Modules;
+import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.recognize.Applications;
 import dev.usagetelemetry.recognize.Server;
@@ -87,7 +90,8 @@ final class Switches {
 
   private boolean switchOf(Server server) {
     var profile = profileOf(server);
-    var readings = new ServerReaders(context, server).readings(profile, false).withCurrentFiles();
+    var readers = new ServerReaders(context, server);
+    var readings = readers.readings(profile, false).withCurrentFiles();
     var condition = profile.optOut();
     var isInDoubt = readings.havePassedOverAnObject(condition);
     if (isInDoubt) {
@@ -97,7 +101,7 @@ final class Switches {
     }
     Callable<Boolean> reading =
         () -> {
-          if (readings.holds(condition)) {
+          if (holdsInAnyCopy(condition, readings, readers.copies()) || readings.holds(condition)) {
             optedOut.add(profile.id());
           }
           return optedOut.contains(profile.id());
@@ -110,6 +114,22 @@ final class Switches {
       // Treat the switch as unreadable: a condition such as "options exists and options.quiet" is
       // also false before the agent has seen the options.
       throw new ReadingFailed("has no value");
+    }
+    return false;
+  }
+
+  /** Returns whether one of several wars has opted out, since a message describes them all. */
+  private static boolean holdsInAnyCopy(
+      List<Expr> condition, Readings readings, LiveCopies copies) {
+    for (var view : copies.ofProduct()) {
+      var copy = readings.ofCopy(view);
+      try {
+        if (copy != readings && view.hostClass() != null && copy.holds(condition)) {
+          return true;
+        }
+      } catch (ReadingFailed unreadable) {
+        // A failed war may never have had a switch. The JVM's captures decide what is in doubt.
+      }
     }
     return false;
   }

@@ -199,6 +199,7 @@ public final class Telemetry implements Runnable {
         new ServerLog(
             loader == null ? ClassLoader.getSystemClassLoader() : loader,
             loader == null ? Starters.launchedLoader(server, jvm) : null,
+            server.captured(),
             order.isEmpty() ? LogRoute.all() : order,
             jvm,
             context.swallowed());

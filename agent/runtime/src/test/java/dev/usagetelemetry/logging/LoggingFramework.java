@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.JvmClasses;
@@ -150,7 +151,8 @@ final class LoggingFramework implements AutoCloseable {
   }
 
   static ServerLog log(ClassLoader server, LogRoute... order) {
-    return new ServerLog(server, null, List.of(order), LOADED, SwallowedErrors.discarding());
+    return new ServerLog(
+        server, null, new CapturedObjects(), List.of(order), LOADED, SwallowedErrors.discarding());
   }
 
   /**

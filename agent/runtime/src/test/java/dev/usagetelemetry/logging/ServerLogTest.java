@@ -2,6 +2,7 @@ package dev.usagetelemetry.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
@@ -108,6 +109,7 @@ class ServerLogTest {
         new ServerLog(
             ClassLoader.getPlatformClassLoader(),
             null,
+            new CapturedObjects(),
             List.of(new JulLogging()),
             () -> new Class<?>[] {Logger.class, LogManager.class, Level.class},
             SwallowedErrors.discarding());

@@ -276,7 +276,8 @@ class MessageAssemblerTest {
             }
             """
                 .formatted(id, rank, message.formatted("{ \"count\": { \"count\": \"7\" } }")));
-    return new Embedded(profile, OneServer.readings(profile, profile), rank.equals("component"));
+    return new Embedded(
+        profile, OneServer.readings(profile, profile), rank.equals("component"), false);
   }
 
   private static String compact(MessageAssembler assembler) {

@@ -155,7 +155,8 @@ public final class ProfileCheck {
           && read.contains(hook.slot())) {
         var note =
             "reads %s, which keeps its first object. If it passes over another object and the"
-                + " server restarts within its JVM, nothing is sent. Read the switch through the"
+                + " server restarts within its JVM, nothing is sent. A \"started\" hook that fires"
+                + " twice, as with overloads, counts as a restart. Read the switch through the"
                 + " server, or use \"keep\": \"latest\".";
         findings.add(Finding.note("optOut", note.formatted(hook.slot())));
       }

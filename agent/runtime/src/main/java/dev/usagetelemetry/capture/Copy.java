@@ -1,0 +1,118 @@
+package dev.usagetelemetry.capture;
+
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Hook.Effect;
+import dev.usagetelemetry.model.Hook.Meaning;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a profile has captured in one class loader, such as that of one deployed war. It refers to
+ * the loader only weakly. Of the sets, a copy has only those of servers and of configurations.
+ */
+final class Copy {
+  private final WeakReference<@Nullable ClassLoader> loader;
+  final Map<String, Capture> captures = new ConcurrentHashMap<>(2);
+  final HostClass host;
+  private final ServerQueue queue;
+  private final ServerRun run;
+
+  /** The names of the captures that have signaled a start. */
+  private final Set<String> starts = ConcurrentHashMap.newKeySet(1);
+
+  /** Whether a hook of this copy has signaled a stop, and none a start since. */
+  volatile boolean hasStopped;
+
+  Copy(@Nullable ClassLoader loader, HostClass host, ServerRun run) {
+    this.loader = new WeakReference<>(loader);
+    this.host = host;
+    this.queue = new ServerQueue(host);
+    this.run = run;
+  }
+
+  /** Records what a hook says about this copy's server. */
+  void signal(Hook hook, Class<?> woven, @Nullable Object object) {
+    if (hook.meaning() == Meaning.STOPPING) {
+      hasStopped = queue.successorAtStopOf(object) == null;
+    } else if (hook.meaning() == Meaning.STARTED) {
+      host.recordHook(woven, Meaning.STARTED);
+      starts.add(hook.slot());
+      hasStopped = false;
+    } else if (hasStopped && hook.meaning() == Meaning.PRESENT) {
+      hasStopped = false;
+    }
+  }
+
+  /** Stores an object that the JVM's capture of the same name has just been given. */
+  void keep(Hook hook, Class<?> woven, Object object, Capture ofJvm) {
+    var isSet = hook.effect() == Effect.KEEP_ALL || hook.effect() == Effect.DROP;
+    if (isSet && hook.meaning() != Meaning.CONFIGURATION && !starts.contains(hook.slot())) {
+      return;
+    }
+    var capture = Capture.of(hook, captures, run);
+    var entry = ofJvm.kept;
+    if (Capture.isOldestServer(hook)) {
+      queue.add(capture, woven, object);
+    } else if (hook.effect() == Effect.KEEP_LATEST && entry != null && entry.peek() == object) {
+      // Share the entry, since a second weak reference would slow down a hot hook.
+      if (capture.kept != entry) {
+        capture.kept = entry;
+      }
+    } else if (!capture.ignores(object)) {
+      capture.keep(hook, woven, object);
+    }
+  }
+
+  boolean hasStarted() {
+    return !starts.isEmpty();
+  }
+
+  /** Returns null for the boot loader, and once the classes are unloaded. */
+  @Nullable ClassLoader loader() {
+    return loader.get();
+  }
+
+  /** Returns whether {@code until} has taken every server out of its set. */
+  boolean hasClosedItsServers() {
+    // A server may replace the JDK's sockets, so their end is no stop.
+    return hasStarted()
+        && loader() != null
+        && starts.stream()
+            .allMatch(
+                slot -> captures.get(slot) instanceof SetCapture set && set.objects.wasEmptied());
+  }
+
+  /**
+   * Returns whether a server of this copy is still in the JVM's set, and not known to be closed.
+   */
+  boolean hasOpenServerIn(CapturedObjects all) {
+    for (var slot : starts) {
+      if (captures.get(slot) instanceof SetCapture set
+          && set.objects.liveElements().stream()
+              .anyMatch(server -> all.holds(slot, server) && mayBeOpen(server))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Calls a server's {@code isOpen}, since Netty's native channels have no {@code until}. Unlike
+   * reflection, a method handle asks the loader for no types of other methods.
+   */
+  private static boolean mayBeOpen(Object server) {
+    try {
+      return (boolean)
+          MethodHandles.publicLookup()
+              .findVirtual(server.getClass(), "isOpen", MethodType.methodType(boolean.class))
+              .invoke(server);
+    } catch (Throwable noAnswer) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package dev.usagetelemetry.reflect;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes the class loader of a war that Tomcat, Jetty or WildFly has ended. The agent asks such
+ * a loader for no class and no file: Tomcat's logs a stack trace, and Jetty's finds nothing.
+ *
+ * <p>A loader that is merely closed has not ended, since a launcher may close it and serve on.
+ */
+public final class EndedLoaders {
+  /** Why a value that needs an ended or unloaded class loader is withheld. */
+  public static final String REASON = "is in an application that has ended";
+
+  private EndedLoaders() {}
+
+  /** Returns whether a container has ended this loader or one of its parents. */
+  public static boolean includes(@Nullable ClassLoader loader) {
+    try {
+      return loader != null && (hasEnded(loader) || includes(loader.getParent()));
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError noEvidence) {
+      return false;
+    }
+  }
+
+  private static boolean hasEnded(ClassLoader loader) throws ReflectiveOperationException {
+    for (Class<?> type = loader.getClass(); type != null; type = type.getSuperclass()) {
+      var name = type.getName();
+      if (name.equals("org.apache.catalina.loader.WebappClassLoaderBase")) {
+        var state = ((Enum<?>) call(loader, "getState")).name();
+        return state.startsWith("STOP") || state.startsWith("DESTROY");
+      } else if (name.startsWith("org.eclipse.jetty.") && name.endsWith(".WebAppClassLoader")) {
+        // A context drops its loader when it stops, and creates another when it starts again.
+        var inUse = (ClassLoader) call(call(loader, "getContext"), "getClassLoader");
+        while (inUse != null && inUse != loader) {
+          inUse = inUse.getParent();
+        }
+        return inUse == null;
+      } else if (name.equals("org.jboss.modules.ModuleClassLoader")) {
+        // WildFly takes a removed war out of this map, where the next war may get its name.
+        var module = field(loader, "module");
+        var modules = (Map<?, ?>) field(field(module, "moduleLoader"), "moduleMap");
+        var entry = modules.get(field(module, "name"));
+        return entry == null || field(entry, "module") != module;
+      }
+    }
+    return false;
+  }
+
+  private static Object call(Object target, String getter) throws ReflectiveOperationException {
+    return target.getClass().getMethod(getter).invoke(target);
+  }
+
+  private static Object field(Object target, String name) throws ReflectiveOperationException {
+    for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
+      for (var field : type.getDeclaredFields()) {
+        if (field.getName().equals(name) && field.trySetAccessible()) {
+          return field.get(target);
+        }
+      }
+    }
+    throw new NoSuchFieldException(name);
+  }
+}
