@@ -98,7 +98,11 @@ record Attention(
   }
 
   private Amount amount(Statement statement) {
-    return format.of(statement.share(), statement.among());
+    var share = statement.share();
+    return exposure()
+        .filter(any -> statement.kind() == Kind.EXPOSED || statement.kind() == Kind.NOT_CHECKED)
+        .map(exposure -> new WhoIsExposed(exposure, share.total(), format).amountOfState(share))
+        .orElseGet(() -> format.of(share, statement.among()));
   }
 
   /**

@@ -68,11 +68,26 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
     return new Line(
         name,
         severity == null ? group.state().word() : "severity " + word(severity),
-        format.of(share, exposure.among()),
+        severity == null ? amountOfState(share) : format.of(share, exposure.among()),
         group.percent(),
         shortLived == null || shortLived.isZero() || group.state() != AffectedStatus.AFFECTED
             ? null
             : shortLived);
+  }
+
+  /**
+   * Formats the share of a state such as "affected". If any share of this section is a range, so is
+   * this one, since a part could otherwise seem larger than its whole.
+   */
+  Amount amountOfState(Proportion share) {
+    var hasRange =
+        exposure.groups().stream().anyMatch(group -> group.percentAtMost() != null)
+            || exposure.advisories().stream().anyMatch(each -> each.percentAtMost() != null);
+    var hidesState =
+        exposure.groups().stream()
+            .anyMatch(group -> group.severity() == null && group.fewerThan() != null);
+    return format.of(
+        hasRange ? share.asRange(format.threshold(), hidesState) : share, exposure.among());
   }
 
   private static String name(Group group) {

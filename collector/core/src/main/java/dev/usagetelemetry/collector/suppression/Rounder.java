@@ -9,7 +9,7 @@ record Rounder(int minGroup) {
    * If rounding may have moved a percentage by more than this many points, a range is published
    * instead.
    */
-  private static final int MAX_POINTS_OFF = 5;
+  static final int MAX_POINTS_OFF = 5;
 
   /** A line allows for hidden installations with up to this many nodes on average. */
   private static final long MAX_CLUSTER_SIZE = 5;

@@ -100,6 +100,40 @@ class FirstScreenTest {
         .doesNotContain("out of support within");
   }
 
+  /** Of 240 installations, 64 are affected. All but two have the critical one. */
+  @Test
+  void a_whole_and_its_headline_are_ranges_if_a_part_is_one() throws Exception {
+    product = new JobMq(folder.resolve("ranges"), folder.resolve("job-mq.json"));
+    var messages = new ArrayList<String>();
+    for (var at = 0; at < 240; at++) {
+      messages.add(
+          """
+        {"version": "%s", "uptime": "9.00:00:00", "cluster": {"nodeId": "%08d-0000-8000-8000-000000000000"}}
+        """
+              .formatted(
+                  at < 62 ? "1.0.0" : at < 64 ? "3.0.0" : at < 236 ? "3.9.1" : "3.9.2", at + 1));
+    }
+    product.store(JobMq.TODAY.minusDays(1), messages);
+
+    // The published 60 and 180 stand for 50 to 69, and 170 to 189.
+    assertThat(words(20, JobMq.TODAY))
+        .containsPattern("critical\\d+ to 2\\d%")
+        .contains(
+            "affected20 to 29%",
+            "no known advisory70 to 79%", "20 to 29% of installations with a known vulnerability");
+    assertThat(words(1, JobMq.TODAY)).contains("affected27%", "no known advisory73%");
+  }
+
+  @Test
+  void a_products_few_sections_are_open_and_come_before_the_common_ones() throws Exception {
+    var policy = Policies.of(new Threshold(1), List.of(), product.products(), List.of(), false);
+
+    assertThat(Page.html(product.figures(policy, JobMq.TODAY)))
+        .containsSubsequence(
+            "<details class=\"topic\" open><summary>Configuration",
+            "<details class=\"topic\"><summary>Over time");
+  }
+
   private String words(int minGroup, LocalDate today) throws Exception {
     var list =
         Files.writeString(

@@ -1,14 +1,13 @@
 package dev.usagetelemetry.collector.fleet;
 
-import java.util.List;
-
 /**
- * Decides whether and how often a synthetic node uses a feature. Some features are used so rarely
- * that the first hour after a start often has no use.
+ * Decides whether and how often a synthetic node uses a feature. Features are used so rarely that
+ * the first hour after a start often has no use.
  */
 record SyntheticUse(SyntheticNode node, String feature) {
 
-  private static final List<Integer> USES_PER_DAY = List.of(3, 40, 2_000, 100_000);
+  /** The same for all features, so that no counter dwarfs a related one. */
+  private static final int USES_PER_DAY = 20;
 
   private static final int DAY = 24 * 60 * 60;
 
@@ -21,8 +20,9 @@ record SyntheticUse(SyntheticNode node, String feature) {
   }
 
   double rate() {
-    var usual = USES_PER_DAY.get(SeededRandom.below(USES_PER_DAY.size(), feature.hashCode(), 1));
-    return isUsed() ? usual * (0.5 + SeededRandom.wait(1, node.seed(), feature.hashCode())) : 0;
+    return isUsed()
+        ? USES_PER_DAY * (0.5 + SeededRandom.wait(1, node.seed(), feature.hashCode()))
+        : 0;
   }
 
   /** Returns the number of uses in the time that a report covers, rounded up or down at random. */
