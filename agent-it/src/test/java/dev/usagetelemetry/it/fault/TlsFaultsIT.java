@@ -50,10 +50,15 @@ class TlsFaultsIT extends Family {
   private static List<NetFault> quick() throws Exception {
     var good = Identities.of("good");
     var faults = new ArrayList<NetFault>();
-    faults.add(untrusted("expired", "its certificate has expired"));
+    faults.add(
+        untrusted("expired", "its certificate has expired").saying(UNTRUSTED + "; it has expired"));
     faults.add(untrusted("early", "its certificate is not valid yet"));
-    faults.add(untrusted("misnamed", "its certificate is for another host"));
-    faults.add(untrusted("nameless", "its certificate has no name"));
+    faults.add(
+        untrusted("misnamed", "its certificate is for another host")
+            .saying(UNTRUSTED + "; it is for another host name"));
+    faults.add(
+        untrusted("nameless", "its certificate has no name")
+            .saying(UNTRUSTED + "; it is for another host name"));
     faults.add(untrusted("unknown", "its certificate is signed by an unknown authority"));
     faults.add(untrusted("alone", "its certificate is self-signed"));
     faults.add(untrusted("unfit", "its certificate is for code signing"));

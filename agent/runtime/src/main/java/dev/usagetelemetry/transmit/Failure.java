@@ -7,10 +7,29 @@ package dev.usagetelemetry.transmit;
  * @param status the HTTP status from the endpoint or the proxy; 0 if none came
  * @param exception the simple class name of an unexpected exception; otherwise empty
  * @param missingFeature the missing TLS feature that probably caused the failure
+ * @param certificate what is wrong with a certificate that is not trusted
  */
-public record Failure(Kind kind, int status, String exception, MissingFeature missingFeature) {
+public record Failure(
+    Kind kind,
+    int status,
+    String exception,
+    MissingFeature missingFeature,
+    CertificateFault certificate) {
   public Failure(Kind kind, int status, String exception) {
-    this(kind, status, exception, MissingFeature.NOTHING);
+    this(kind, status, exception, MissingFeature.NOTHING, CertificateFault.UNKNOWN);
+  }
+
+  /** A fault that trusting the certificate's authority would not mend. */
+  public enum CertificateFault {
+    UNKNOWN(""),
+    EXPIRED("; it has expired"),
+    OTHER_HOST("; it is for another host name");
+
+    private final String words;
+
+    CertificateFault(String words) {
+      this.words = words;
+    }
   }
 
   /** A TLS feature that this JVM or the agent does not have, and that an endpoint may need. */
@@ -75,8 +94,12 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
     return new Failure(kind, status, "");
   }
 
+  static Failure of(CertificateFault fault) {
+    return new Failure(Kind.CERTIFICATE_NOT_TRUSTED, 0, "", MissingFeature.NOTHING, fault);
+  }
+
   Failure lacking(MissingFeature cause) {
-    return new Failure(kind, status, exception, cause);
+    return new Failure(kind, status, exception, cause, certificate);
   }
 
   /**
@@ -115,6 +138,11 @@ public record Failure(Kind kind, int status, String exception, MissingFeature mi
   @Override
   public String toString() {
     return what() + missingFeature.words;
+  }
+
+  /** Returns the reason with the certificate's fault, which the ledger's released words lack. */
+  public String inDetail() {
+    return what() + certificate.words + missingFeature.words;
   }
 
   private String what() {

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.transmit;
 
+import dev.usagetelemetry.transmit.Failure.CertificateFault;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -8,28 +9,30 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.InvalidAlgorithmParameterException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 final class SendingException extends IOException {
 
-  private final Kind kind;
-  private final int status;
+  private final Failure failure;
 
   SendingException(Kind kind) {
     this(kind, 0);
   }
 
   SendingException(Kind kind, int status) {
-    super(kind.name());
-    this.kind = kind;
-    this.status = status;
+    this(Failure.of(kind, status));
+  }
+
+  SendingException(Failure failure) {
+    super(failure.kind().name());
+    this.failure = failure;
   }
 
   SendingException(Kind kind, Exception cause) {
     super(kind.name(), cause);
-    this.kind = kind;
-    this.status = 0;
+    this.failure = Failure.of(kind);
   }
 
   /**
@@ -38,7 +41,7 @@ final class SendingException extends IOException {
    */
   static Failure failureOf(Throwable thrown) {
     if (thrown instanceof SendingException ours) {
-      return Failure.of(ours.kind, ours.status);
+      return ours.failure;
     }
     if (thrown instanceof UnknownHostException) {
       return Failure.of(Kind.HOST_NOT_FOUND);
@@ -55,12 +58,25 @@ final class SendingException extends IOException {
         // opened without its password.
         return Failure.of(Kind.NO_TRUSTED_CERTIFICATES);
       }
-      return Failure.of(
-          isCausedBy(thrown, CertificateException.class)
-              ? Kind.CERTIFICATE_NOT_TRUSTED
-              : Kind.HANDSHAKE_FAILED);
+      return isCausedBy(thrown, CertificateException.class)
+          ? Failure.of(faultOf(thrown))
+          : Failure.of(Kind.HANDSHAKE_FAILED);
     }
     return new Failure(Kind.CONNECTION_BROKEN, 0, thrown.getClass().getSimpleName());
+  }
+
+  private static CertificateFault faultOf(Throwable refusal) {
+    for (var cause = refusal; cause != null; cause = cause.getCause()) {
+      // The JDK has no exception of its own for a wrong name, so only the thrower shows that fault.
+      var frames = cause.getStackTrace();
+      if (cause instanceof CertificateExpiredException) {
+        return CertificateFault.EXPIRED;
+      } else if (frames.length > 0
+          && frames[0].getClassName().equals("sun.security.util.HostnameChecker")) {
+        return CertificateFault.OTHER_HOST;
+      }
+    }
+    return CertificateFault.UNKNOWN;
   }
 
   private static boolean isCausedBy(@Nullable Throwable failure, Class<?> type) {

@@ -94,7 +94,7 @@ class Tls {
     } catch (CertificateParsingException damaged) {
       // A damaged certificate is valid for no host.
     }
-    throw new SendingException(Kind.CERTIFICATE_NOT_TRUSTED);
+    throw new SendingException(Failure.of(Failure.CertificateFault.OTHER_HOST));
   }
 
   /**

@@ -87,6 +87,8 @@ class LogTableTest {
 
   private static String remark(Failure.Kind kind) {
     return switch (kind) {
+      case CERTIFICATE_NOT_TRUSTED ->
+          " (maybe followed by `; it has expired` or `; it is for another host name`)";
       case RECORD_REJECTED -> " (in the format of OpenTelemetry)";
       case NO_TRUSTED_CERTIFICATES -> " (its trust store is empty, or its password is not set)";
       default -> "";

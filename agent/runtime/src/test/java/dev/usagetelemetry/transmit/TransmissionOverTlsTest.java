@@ -42,7 +42,7 @@ class TransmissionOverTlsTest {
       var trusting = Sending.MESSAGE.trusting(TestTls.HERE);
       assertThat(trusting.to(here.urlOverTls())).isEqualTo(DELIVERED);
       assertThat(Sending.MESSAGE.trusting(TestTls.ELSEWHERE).to(other.urlOverTls()))
-          .isEqualTo(Sending.failed(Kind.CERTIFICATE_NOT_TRUSTED));
+          .satisfies(TransmissionOverTlsTest::assertIsForAnotherHost);
       assertThat(trusting.to(plain.urlOverTls())).isEqualTo(Sending.failed(Kind.HANDSHAKE_FAILED));
     }
   }
@@ -119,7 +119,7 @@ class TransmissionOverTlsTest {
       assertThat(sending.to("https://telemetry_svc/")).isEqualTo(DELIVERED);
       assertThat(proxySaw).startsWith("CONNECT telemetry_svc:443 HTTP/1.1\r\n");
       assertThat(sending.to("https://another_svc/"))
-          .isEqualTo(Sending.failed(Kind.CERTIFICATE_NOT_TRUSTED));
+          .satisfies(TransmissionOverTlsTest::assertIsForAnotherHost);
     }
   }
 
@@ -186,5 +186,12 @@ class TransmissionOverTlsTest {
             ScriptedServer.write(inside, OK);
           }
         });
+  }
+
+  private static void assertIsForAnotherHost(Outcome outcome) {
+    var failed = (Outcome.Failed) outcome;
+    assertThat(failed.reason()).as("in the ledger").isEqualTo("certificate not trusted");
+    assertThat(failed.failure().inDetail())
+        .isEqualTo("certificate not trusted; it is for another host name");
   }
 }

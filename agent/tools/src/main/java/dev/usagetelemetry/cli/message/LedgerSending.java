@@ -81,7 +81,7 @@ final class LedgerSending {
           "%s. Run this command again %s: it goes on with the other %s messages.%n",
           pause.failure().isThrottling()
               ? "The endpoint takes no more messages for now"
-              : "The endpoint cannot take messages now (" + pause.reason() + ")",
+              : "The endpoint cannot take messages now (" + pause.failure().inDetail() + ")",
           pause.retryAfterSeconds().isPresent()
               ? "in " + minutes(pause.retryAfterSeconds().getAsLong())
               : "later",
@@ -111,7 +111,7 @@ final class LedgerSending {
         if (problem.concernsAllMessages()) {
           pause = problem;
         } else {
-          failed(kept, problem.reason());
+          failed(kept, problem.failure().inDetail());
         }
       } else {
         sent++;

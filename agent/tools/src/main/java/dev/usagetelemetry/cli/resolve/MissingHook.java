@@ -7,8 +7,10 @@ import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Condition.Kind;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.NearestKey;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * capture instead.
  */
 final class MissingHook {
+
+  private static final int MAX_LISTED = 12;
+  private static final String ACCESSOR = "(get|set|is)[A-Z].*|toString|hashCode|equals";
 
   private final Hook hook;
   private final HookedMethods hooked;
@@ -86,7 +91,26 @@ final class MissingHook {
     @Nullable String near = NearestKey.find(hook.method(), names);
     return "the class has no method "
         + hook.method()
-        + (near == null ? "" : " (did you mean " + near + "?)");
+        + (near == null ? someMethodsOf(shape) : " (did you mean " + near + "?)");
+  }
+
+  /** Lists methods that a hook can name. Accessors come last, since they rarely show an event. */
+  private static String someMethodsOf(ClassShape shape) {
+    var names =
+        shape.methods().stream()
+            .filter(method -> method.hasBody() && !method.name().matches(".*[<$].*"))
+            .sorted(
+                Comparator.comparing((Method method) -> method.name().matches(ACCESSOR))
+                    .thenComparing(method -> !method.isPublic()))
+            .map(Method::name)
+            .distinct()
+            .toList();
+    var more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";
+    return names.isEmpty()
+        ? ""
+        : names.stream()
+            .limit(MAX_LISTED)
+            .collect(Collectors.joining(", ", " (it has ", more + ")"));
   }
 
   private String implementer() {

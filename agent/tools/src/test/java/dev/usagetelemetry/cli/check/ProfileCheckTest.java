@@ -175,7 +175,8 @@ class ProfileCheckTest {
     assertThat(findings("'on': 'exit of SHOP.boot()'", "", "'count': 'shop.shelves'"))
         .containsExactly(
             "ERROR capture.shop exit of SHOP.boot exists in no version: the class has no method"
-                + " boot; so no server is recognized; 1 field depends on it");
+                + " boot (it has open, founded, close, answer, half, named, openLater, shelves, part,"
+                + " anything, clerk, lengthOf and 4 more); so no server is recognized; 1 field depends on it");
   }
 
   @Test
