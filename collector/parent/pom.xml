@@ -37,6 +37,12 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <!-- Newer than the one that Kafka's client brings, for its checks of damaged input. -->
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>1.17.1</version>
+      </dependency>
       <!-- Libraries that others bring in two versions. -->
       <dependency>
         <groupId>io.vertx</groupId>
