@@ -211,7 +211,7 @@
             <skipTests>${skipUnitTests}</skipTests>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <!-- -Dit.test=NameIT: the other modules have no such test. -->
+            <!-- Most modules lack a named test, so .mvn/named-tests.bsh checks the whole build. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${quick-jvm} ${tests.jvm-options} ${argLine}</argLine>
@@ -233,7 +233,7 @@
           <configuration>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <!-- -Dit.test=NameIT: the other modules have no such test. -->
+            <!-- Most modules lack a named test, so .mvn/named-tests.bsh checks the whole build. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${quick-jvm} ${tests.jvm-options} ${argLine}</argLine>
@@ -614,6 +614,70 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dtest=NAME fails the build if no module runs that test. -->
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-unit-tests</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    option = "test";
+                    source(session.request.multiModuleProjectDirectory + "/.mvn/named-tests.bsh");
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dit.test=NAME fails the build if no module runs that test. -->
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-integration-tests</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    option = "it.test";
+                    source(session.request.multiModuleProjectDirectory + "/.mvn/named-tests.bsh");
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>

@@ -11,8 +11,17 @@
 -->
 <project name="jar-layout" default="lay-out">
   <property name="layout" value="${project.build.directory}/jar-layout"/>
-  <property name="runtime" value="${dev.usagetelemetry:usage-telemetry-runtime:jar}"/>
-  <property name="lowering" value="${dev.usagetelemetry:usage-telemetry-lowering:jar}:${org.ow2.asm:asm:jar}:${org.ow2.asm:asm-tree:jar}:${org.ow2.asm:asm-commons:jar}"/>
+  <!-- A publisher may change the group, and only a macro can put it into a property's name. -->
+  <macrodef name="find-modules">
+    <attribute name="group"/>
+    <sequential>
+      <property name="runtime" value="${@{group}:usage-telemetry-runtime:jar}"/>
+      <property name="tools" value="${@{group}:usage-telemetry-tools:jar}"/>
+      <property name="lowering.jar" value="${@{group}:usage-telemetry-lowering:jar}"/>
+    </sequential>
+  </macrodef>
+  <find-modules group="${project.groupId}"/>
+  <property name="lowering" value="${lowering.jar}:${org.ow2.asm:asm:jar}:${org.ow2.asm:asm-tree:jar}:${org.ow2.asm:asm-commons:jar}"/>
 
   <!-- In Maven's own JVM, Ant would install a security manager, and Java warns of that. These JVMs
        choose no garbage collector: JAVA_TOOL_OPTIONS may name one, and a JVM refuses two. -->
@@ -93,7 +102,7 @@
       <fileset dir="${dispatcher}" includes="**/*.class"/>
       <globmapper from="*.class" to="*.classdata"/>
     </copy>
-    <module jar="${dev.usagetelemetry:usage-telemetry-tools:jar}">
+    <module jar="${tools}">
       <exclude name="dev/usagetelemetry/cli/build/**"/>
     </module>
 

@@ -225,7 +225,7 @@
           </execution>
         </executions>
         <configuration>
-          <skipITs>${skipCollectorTests}</skipITs>
+          <skipTests>${skipCollectorTests}</skipTests>
           <!-- While one test waits for a browser or a kill, another one runs. -->
           <forkCount>${test.forks}</forkCount>
           <runOrder>reversealphabetical</runOrder>

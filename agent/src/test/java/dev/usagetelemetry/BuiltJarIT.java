@@ -150,7 +150,7 @@ class BuiltJarIT {
     assertThat(bill.at("/bomFormat").asString()).isEqualTo("CycloneDX");
     assertThat(bill.at("/components").valueStream())
         .extracting(part -> part.at("/purl").asString())
-        .filteredOn(purl -> !purl.startsWith("pkg:maven/dev.usagetelemetry/"))
+        .filteredOn(purl -> !purl.contains("/usage-telemetry-"))
         .containsExactlyInAnyOrderElementsOf(inside.stream().map(BuiltJarIT::library).toList());
   }
 

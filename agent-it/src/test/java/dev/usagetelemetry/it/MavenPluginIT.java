@@ -124,8 +124,11 @@ class MavenPluginIT {
   static String installation() throws IOException {
     var version =
         xmlUnder("Maven").replaceFirst("(?s).*plugin</artifactId>\\s*<version>([^<]+).*", "$1");
+    var group = xmlUnder("Maven").replaceFirst("(?s).*<plugin>\\s*<groupId>([^<]+).*", "$1");
     var command =
-        "mvn -q install:install-file -Dfile=%1$s.jar -DgroupId=dev.usagetelemetry -DartifactId=%1$s"
+        "mvn -q install:install-file -Dfile=%1$s.jar -DgroupId="
+            + group
+            + " -DartifactId=%1$s"
             + " -Dversion=%2$s -Dpackaging=jar -DgeneratePom\n";
     return command.formatted("usage-telemetry-agent", version)
         + command.formatted("usage-telemetry-maven-plugin", version);

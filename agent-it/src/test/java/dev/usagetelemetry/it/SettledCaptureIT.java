@@ -44,8 +44,7 @@ class SettledCaptureIT {
       arcade.say("off stop");
       arcade.awaitOnConsole("did stop");
 
-      // One message may have been made between the two words.
-      Wait.until(() -> arcade.console().split(HELD_BACK, -1).length > 3);
+      assertNothingMoreArrives(arcade);
     }
   }
 
@@ -72,7 +71,7 @@ class SettledCaptureIT {
       arcade.say(restart);
 
       arcade.awaitOnConsole("or a further object");
-      arcade.awaitOnConsole(HELD_BACK);
+      assertNothingMoreArrives(arcade);
     }
   }
 
@@ -98,6 +97,15 @@ class SettledCaptureIT {
       assertThat(answer.out() + answer.err())
           .containsPattern("options:? +has seen no object before the start");
     }
+  }
+
+  /** Counts from the first message that is held back, since an earlier one may be on its way. */
+  private void assertNothingMoreArrives(JavaProcess arcade) {
+    arcade.awaitOnConsole(HELD_BACK);
+    var arrived = vendor.bodies().size();
+    var parts = arcade.console().split(HELD_BACK, -1).length;
+    Wait.until(() -> arcade.console().split(HELD_BACK, -1).length > parts + 2);
+    assertThat(vendor.bodies()).hasSize(arrived);
   }
 
   private JavaProcess start() throws Exception {

@@ -43,6 +43,9 @@ public abstract class TelemetryMojo extends AbstractMojo {
   @Parameter(defaultValue = "${plugin.version}", readonly = true)
   private String version;
 
+  @Parameter(defaultValue = "${plugin.groupId}", readonly = true)
+  private String group;
+
   @Parameter(defaultValue = "${repositorySystemSession}", readonly = true)
   private RepositorySystemSession session;
 
@@ -75,7 +78,7 @@ public abstract class TelemetryMojo extends AbstractMojo {
    */
   final File agent() throws MojoExecutionException {
     return new Repositories(system, session, project.getRemotePluginRepositories())
-        .jar("dev.usagetelemetry:usage-telemetry-agent:" + version);
+        .jar(group + ":usage-telemetry-agent:" + version);
   }
 
   /**
