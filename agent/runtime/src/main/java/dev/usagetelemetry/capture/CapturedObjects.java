@@ -78,6 +78,13 @@ public final class CapturedObjects {
     return sets;
   }
 
+  /** Returns this view with the sets of the whole JVM, so that a field counts all their objects. */
+  public CapturedObjects withAllSets() {
+    var mixed = new HashMap<>(captures);
+    mixed.putAll(ofJvm.sets());
+    return this == ofJvm ? this : new CapturedObjects(ofJvm, hostClass(), mixed);
+  }
+
   public void keep(Hook hook, Class<?> woven, @Nullable Object object) {
     var isQueued = object != null && Capture.isOldestServer(hook);
     host.recordHook(woven, isQueued ? Meaning.NOTHING : hook.meaning());

@@ -19,6 +19,9 @@ final class ClassCopies {
   /** Spares a hot hook the lookup in the map. */
   private WeakReference<@Nullable Class<?>> last = new WeakReference<>(null);
 
+  /** Whether any class has come in a second loader. Any thread may read this. */
+  volatile boolean hasRepeatedClass;
+
   /** Adds a class, and returns whether its name is known but its class loader is new. */
   boolean addIsNewCopy(Class<?> type) {
     if (last.get() == type || classes.containsKey(type)) {
@@ -27,6 +30,9 @@ final class ClassCopies {
     var isNewCopy = !names.add(type.getName());
     for (var known : classes.keySet()) {
       isNewCopy &= known.getClassLoader() != type.getClassLoader();
+    }
+    if (isNewCopy) {
+      hasRepeatedClass = true;
     }
     classes.put(type, true);
     last = new WeakReference<>(type);

@@ -14,10 +14,8 @@ final class Copies {
   private final ServerRun run;
   private final LoadersInUse loaders;
 
-  /** Guarded by this object's lock, like {@link #created}. */
+  /** Guarded by this object's lock. */
   private final Map<@Nullable ClassLoader, Copy> byLoader = new WeakHashMap<>(2);
-
-  private int created;
 
   /** The copy that has last signaled in a class of each name. Spares a hot hook the lock. */
   private final Map<String, Copy> byClassName = new ConcurrentHashMap<>(2);
@@ -46,7 +44,6 @@ final class Copies {
     if (copy == null) {
       copy = new Copy(owner.getClassLoader(), new HostClass(loaders, woven), run);
       byLoader.put(owner.getClassLoader(), copy);
-      created++;
     }
     // Generated classes have ever new names.
     if (byClassName.size() >= MAX_CLASS_NAMES) {
@@ -60,10 +57,6 @@ final class Copies {
   /** Returns the copies whose classes are still loaded, in no order. */
   synchronized List<Copy> loaded() {
     return new ArrayList<>(byLoader.values());
-  }
-
-  synchronized int everCreated() {
-    return created;
   }
 
   /** Returns whether a class has come in two loaders, unlike the classes of a server's modules. */

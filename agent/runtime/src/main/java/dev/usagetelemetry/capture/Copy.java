@@ -3,6 +3,7 @@ package dev.usagetelemetry.capture;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
+import dev.usagetelemetry.reflect.Types;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.ref.WeakReference;
@@ -77,6 +78,17 @@ final class Copy {
     return loader.get();
   }
 
+  /**
+   * Returns whether this copy has no server of its own, and lends its classes to that of another.
+   */
+  boolean isSharedWith(Copy other) {
+    var starter = other.host.get();
+    return !hasStarted()
+        && other.hasStarted()
+        && starter != null
+        && CustomLoaders.outlives(loader(), starter);
+  }
+
   /** Returns whether {@code until} has taken every server out of its set. */
   boolean hasClosedItsServers() {
     // A server may replace the JDK's sockets, so their end is no stop.
@@ -102,15 +114,16 @@ final class Copy {
   }
 
   /**
-   * Calls a server's {@code isOpen}, since Netty's native channels have no {@code until}. Unlike
-   * reflection, a method handle asks the loader for no types of other methods.
+   * Asks a channel of Netty, since the native ones have no {@code until}. Any other server might
+   * block. Unlike reflection, a method handle asks the loader for no types of other methods.
    */
   private static boolean mayBeOpen(Object server) {
     try {
-      return (boolean)
-          MethodHandles.publicLookup()
-              .findVirtual(server.getClass(), "isOpen", MethodType.methodType(boolean.class))
-              .invoke(server);
+      return !Types.isInstance(server, "io.netty.channel.Channel")
+          || (boolean)
+              MethodHandles.publicLookup()
+                  .findVirtual(server.getClass(), "isOpen", MethodType.methodType(boolean.class))
+                  .invoke(server);
     } catch (Throwable noAnswer) {
       return true;
     }

@@ -5,8 +5,8 @@ import dev.usagetelemetry.reflect.EndedLoaders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +23,13 @@ public final class LiveCopies {
   public LiveCopies(CapturedObjects all, JvmClasses jvm) {
     this.all = all;
     this.jvm = jvm;
-    for (var copy : all.copies.loaded()) {
+    var loaded = all.copies.loaded();
+    for (var copy : loaded) {
       // One module may stop a server that another starts again, which only the server's run knows.
-      var hasStopped = copy.hasStopped && all.copies.hasRepeatedClass();
+      var hasStopped =
+          copy.hasStopped
+              && all.copies.hasRepeatedClass()
+              && loaded.stream().noneMatch(copy::isSharedWith);
       var hasEnded =
           hasStopped || copy.hasClosedItsServers() || EndedLoaders.includes(copy.loader());
       (hasEnded ? ended : live).add(copy);
@@ -34,7 +38,7 @@ public final class LiveCopies {
 
   /** Returns a view of each copy of the reporting product. The modules of one server are one. */
   public List<CapturedObjects> ofProduct() {
-    var isWhole = !all.copies.hasRepeatedClass() && live.size() == all.copies.everCreated();
+    var isWhole = !all.copies.hasRepeatedClass() && ended.isEmpty() && !all.isHostClassGone();
     return isWhole ? List.of(all) : views();
   }
 
@@ -66,47 +70,60 @@ public final class LiveCopies {
   private List<CapturedObjects> views() {
     var shared = all.sets();
     live.forEach(copy -> shared.putAll(copy.captures));
-    var mainName = all.host.firstPresent();
-    var mains =
-        mainName == null
-            ? new Class<?>[0]
-            : Stream.of(jvm.loaded())
-                .filter(type -> type.getName().equals(mainName))
-                .toArray(Class<?>[]::new);
-    var anyHost =
-        live.stream()
-            .map(copy -> hostOf(copy, mains))
-            .filter(Objects::nonNull)
-            .findAny()
-            .orElse(null);
+    var hosts = hosts();
+    var anyHost = hosts.values().stream().findAny().orElse(null);
     var views = new ArrayList<CapturedObjects>();
     for (var copy : live) {
       // The copies of a framework that never starts are separate applications.
       var captures = new HashMap<>(all.run().hasEverStarted() ? shared : copy.captures);
       captures.putAll(copy.captures);
+      captures.replaceAll(this::acrossModules);
       // WildFly's loaders have no parents, so a shared module's copy may have a war's object.
       captures.values().removeIf(capture -> isOfEndedLoader(capture.peek()));
-      var host = hostOf(copy, mains);
-      views.add(new CapturedObjects(all, host == null ? anyHost : host, captures));
+      views.add(new CapturedObjects(all, hosts.getOrDefault(copy, anyHost), captures));
     }
     return views;
+  }
+
+  /** Returns the JVM's settled capture if only the modules of one server have filled it. */
+  private Capture acrossModules(String slot, Capture own) {
+    var ofJvm = all.settled(slot);
+    return ofJvm == null
+            || ofJvm.hasRepeatedClass()
+            || ended.stream().anyMatch(copy -> copy.captures.containsKey(slot))
+        ? own
+        : ofJvm;
   }
 
   private static boolean isOfEndedLoader(@Nullable Object object) {
     return object != null && EndedLoaders.includes(object.getClass().getClassLoader());
   }
 
-  /**
-   * Returns the class that stands for a copy's server; null if the copy is only a part of one.
-   *
-   * @param mains the loaded copies of the class that stands for a short profile's product
-   */
-  private @Nullable Class<?> hostOf(Copy copy, Class<?>[] mains) {
-    if (mains.length > 0) {
-      return jvm.find(mains, mains[0].getName(), copy.loader());
+  /** Returns the class that stands for each copy's server. A mere part of a server has none. */
+  private Map<Copy, Class<?>> hosts() {
+    var main = all.host.firstPresent();
+    var loaded = main == null ? new Class<?>[0] : jvm.loaded();
+    var hosts = new HashMap<Copy, Class<?>>();
+    for (var copy : live) {
+      var hasOwn = main == null && (copy.hasStarted() || !all.run().hasEverStarted());
+      var host = main == null ? null : jvm.find(loaded, main, copy.loader());
+      // A later release of a short profile's product may lack that class, and has its own first
+      // one.
+      if (hasOwn || (main != null && host == null && copy.loader() == all.loader())) {
+        host = copy.host.get();
+      }
+      if (host != null) {
+        hosts.put(copy, host);
+      }
     }
-    // A later release may lack that class, and then has its own first class.
-    var isRenamed = all.host.firstPresent() != null && copy.loader() == all.loader();
-    return copy.hasStarted() || isRenamed || !all.run().hasEverStarted() ? copy.host.get() : null;
+    // A launcher such as Spring Boot's devtools runs the main class again in a loader of its own.
+    if (main != null && !hosts.values().stream().allMatch(LiveCopies::isOnClassPath)) {
+      hosts.values().removeIf(LiveCopies::isOnClassPath);
+    }
+    return hosts;
+  }
+
+  private static boolean isOnClassPath(Class<?> type) {
+    return CustomLoaders.isOfTheJvm(type.getClassLoader());
   }
 }

@@ -119,6 +119,10 @@ public final class SettledCapture extends Capture {
     cameBeforeLastStart = false;
   }
 
+  boolean hasRepeatedClass() {
+    return copies.hasRepeatedClass;
+  }
+
   public Seen seen() {
     return seen;
   }

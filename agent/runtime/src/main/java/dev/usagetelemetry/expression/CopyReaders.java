@@ -23,9 +23,12 @@ final class CopyReaders {
   CopyReaders(Profile profile, Readings ofJvm, List<CapturedObjects> views) {
     this.profile = profile;
     this.ofJvm = ofJvm;
-    this.copies = views.stream().map(ofJvm::ofCopy).toList();
+    this.copies = views.stream().map(view -> ofJvm.ofCopy(view.withAllSets())).toList();
     this.servers =
-        copies.stream().filter(copy -> copy == ofJvm || copy.captured.hostClass() != null).toList();
+        views.stream()
+            .map(ofJvm::ofCopy)
+            .filter(copy -> copy == ofJvm || copy.captured.hostClass() != null)
+            .toList();
   }
 
   List<Readings> of(Field field) {

@@ -17,7 +17,6 @@ import dev.usagetelemetry.profile.CaptureNames;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
 import dev.usagetelemetry.reflect.Comparing;
-import dev.usagetelemetry.reflect.EndedLoaders;
 import dev.usagetelemetry.reflect.Members;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.reflect.Unwrapping;
@@ -143,6 +142,7 @@ public final class Readings {
    */
   public Readings withCurrentFiles() {
     readsCurrentFiles = true;
+    tolerant.readsCurrentFiles = true;
     return this;
   }
 
@@ -152,7 +152,7 @@ public final class Readings {
   @Nullable Class<?> hostClass() {
     var host = captured.hostClass();
     if (readsCurrentFiles && captured.isHostClassGone()) {
-      throw ReadingFailed.withheld(EndedLoaders.REASON);
+      throw ReadingFailed.ended();
     }
     return host;
   }
@@ -212,7 +212,16 @@ public final class Readings {
    * @throws ReadingFailed if none has a value, or if the value is no boolean
    */
   public boolean holds(List<Expr> alternatives) {
-    var value = first(alternatives, null);
+    Object value;
+    try {
+      value = first(alternatives, null);
+    } catch (ReadingFailed failed) {
+      // A fallback outside the ended war may still opt out, but cannot show that nobody has.
+      if (failed.hasEnded() && Boolean.TRUE.equals(tolerant.first(alternatives, null))) {
+        return true;
+      }
+      throw failed;
+    }
     if (value instanceof Boolean holds) {
       return holds;
     }
@@ -429,7 +438,7 @@ public final class Readings {
     } else if (captured.isAmbiguous(capture)) {
       throw ReadingFailed.withheld("has had a further object since the server started");
     } else if (captured.hasEnded(capture)) {
-      throw ReadingFailed.withheld(EndedLoaders.REASON);
+      throw ReadingFailed.ended();
     }
   }
 

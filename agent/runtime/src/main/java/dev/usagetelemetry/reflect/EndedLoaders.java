@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A loader that is merely closed has not ended, since a launcher may close it and serve on.
  */
 public final class EndedLoaders {
-  /** Why a value that needs an ended or unloaded class loader is withheld. */
-  public static final String REASON = "is in an application that has ended";
 
   private EndedLoaders() {}
 

@@ -18,6 +18,7 @@ public final class ReadingFailed extends RuntimeException {
 
   private @Nullable String step;
   private boolean isWithheld;
+  private boolean hasEnded;
 
   /**
    * Creates the exception.
@@ -39,6 +40,17 @@ public final class ReadingFailed extends RuntimeException {
     var failed = new ReadingFailed(reason);
     failed.isWithheld = true;
     return failed;
+  }
+
+  /** Withholds a value that needs a class loader which has ended or is unloaded. */
+  public static ReadingFailed ended() {
+    var failed = withheld("is in an application that has ended");
+    failed.hasEnded = true;
+    return failed;
+  }
+
+  public boolean hasEnded() {
+    return hasEnded;
   }
 
   public boolean isWithheld() {
@@ -95,7 +107,7 @@ public final class ReadingFailed extends RuntimeException {
    */
   public static void throwIfEnded(Class<?> type) {
     if (EndedLoaders.includes(type.getClassLoader())) {
-      throw withheld(EndedLoaders.REASON);
+      throw ended();
     }
   }
 

@@ -6,7 +6,6 @@ import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import dev.usagetelemetry.model.VersionText;
-import dev.usagetelemetry.reflect.EndedLoaders;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,13 +35,15 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
   Optional<MessagePart> read(Field field) {
     var copies = readings.readersOf(field);
     if (copies.isEmpty()) {
-      throw ReadingFailed.withheld(EndedLoaders.REASON);
+      throw ReadingFailed.ended();
     }
     var value = read(field, copies.get(0));
     for (var copy : copies.subList(1, copies.size())) {
       var other = read(field, copy);
       if (!other.equals(value) && !isBetween(value, other, read(field, copies.get(0)))) {
-        throw ReadingFailed.withheld("differs between the deployed copies of the product");
+        throw ReadingFailed.withheld(
+            (value.isEmpty() || other.isEmpty() ? "is unknown in one of" : "differs between")
+                + " the deployed copies of the product");
       }
     }
     return value;

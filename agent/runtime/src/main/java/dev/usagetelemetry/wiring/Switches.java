@@ -124,7 +124,9 @@ final class Switches {
     for (var view : copies.ofProduct()) {
       var copy = readings.ofCopy(view);
       try {
-        if (copy != readings && view.hostClass() != null && copy.holds(condition)) {
+        if (copy != readings
+            && view.hostClass() != null
+            && Boolean.TRUE.equals(copy.first(condition, null))) {
           return true;
         }
       } catch (ReadingFailed unreadable) {

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.CopyingLoader;
 import dev.usagetelemetry.capture.CapturedObjects;
@@ -46,14 +47,15 @@ class CopiesTest {
         "settled": { "number": ["build.number", "0"] },
         "latest": { "number": "use.number" },
         "moving": { "number": "build.getAge()" },
-        "positive": { "flag": "build.number > 0" }
+        "ports": { "count": "count(bind) if build.number > 0" },
+            "positive": { "flag": "build.number > 0" }
       }
       """);
 
   public static class Part {
     public final int number;
     public final String version;
-    public boolean open = true;
+
     private final AtomicInteger clock;
 
     public Part(int number, AtomicInteger clock) {
@@ -65,10 +67,6 @@ class CopiesTest {
     public int getAge() {
       return clock.incrementAndGet();
     }
-
-    public boolean isOpen() {
-      return open;
-    }
   }
 
   private final CapturedObjects captured = new CapturedObjects();
@@ -76,6 +74,7 @@ class CopiesTest {
   private final Map<Integer, Object> servers = new HashMap<>();
   private final List<Object> objects = new ArrayList<>();
   private final AtomicInteger clock = new AtomicInteger();
+  private final Part ofModule = new Part(3, clock) {};
   private ClassLoader parent = getClass().getClassLoader();
 
   @ParameterizedTest
@@ -120,6 +119,9 @@ class CopiesTest {
       shared1 start1 shared2 start2 stop1,        2
       # One capture fires in two modules of one server.
       module3 build1 start1,                      1
+      use2 module3 build1 start1,                 1
+      # A shared class signals the stop of a war.
+      module3 start1 end1 start2,                 3
       # A restart reaches the capture of each copy.
       use2 build1 start1 stop1 build1 start1,     1
       """)
@@ -133,8 +135,9 @@ class CopiesTest {
 
   @Test
   void a_disagreement_costs_no_other_field() throws Exception {
-    after("build1 start1 use1 build2 start2 use2");
+    after("build1 bind1 use1 build2 bind2 use2");
 
+    assertThat(read("ports")).isEqualTo(new Value.Count(2));
     assertThat(read("positive")).isEqualTo(new Value.Flag(true));
     assertThat(read("latest")).isEqualTo(new Value.Whole(2));
     assertThat(read("moving")).isEqualTo(new Value.Whole(1));
@@ -154,9 +157,22 @@ class CopiesTest {
     after("bind1 bind2 stop2");
     assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer()).isTrue();
 
-    wars.get(2).getField("open").set(servers.get(2), false);
+    after("close2");
 
     assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer()).isFalse();
+  }
+
+  @Test
+  void a_switch_in_an_unloaded_war_is_never_false_but_its_fallback_can_opt_out() throws Exception {
+    after("start1 unload1");
+    var readings =
+        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, NO_CLASSES)
+            .withCurrentFiles();
+    var inWar = "flag(resource('a.properties', 'off'))";
+
+    assertThat(readings.holds(OneServer.alternatives(PROFILE, inWar, "1 = 1"))).isTrue();
+    assertThatThrownBy(() -> readings.holds(OneServer.alternatives(PROFILE, inWar, "1 = 2")))
+        .hasMessageContaining("has ended");
   }
 
   private void after(String events) throws Exception {
@@ -182,7 +198,8 @@ class CopiesTest {
       }
       case "close" -> captured.keep(PROFILE.hooks().get(3), wars.get(war), servers.get(war));
       case "shared" -> captured.keep(hook("build"), getClass(), create(war));
-      case "module" -> captured.keep(hook("build"), getClass(), war);
+      case "module" -> captured.keep(hook("build"), getClass(), ofModule);
+      case "end" -> captured.keep(hook("stop"), getClass(), null);
       case "drop" -> {
         objects.remove(servers.get(war));
         collect(new WeakReference<>(servers.remove(war)));
