@@ -190,7 +190,17 @@ class ReleasedKeysIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"1.0.0-rc.2", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.5.1"})
+      strings = {
+        "1.0.0-rc.2",
+        "1.0.0",
+        "1.1.0",
+        "1.2.0",
+        "1.3.0",
+        "1.4.0",
+        "1.5.0",
+        "1.5.1",
+        "1.5.2"
+      })
   void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {
       assertThat(parameters(Built.releasedFiles().resolve(release).resolve("plugin.xml")))
