@@ -20,6 +20,9 @@ final class Copies {
   /** The copy that has last signaled in a class of each name. Spares a hot hook the lock. */
   private final Map<String, Copy> byClassName = new ConcurrentHashMap<>(2);
 
+  /** The copy that was created last, guarded by this object's lock. */
+  private @Nullable Copy lastCreated;
+
   private volatile boolean hasRepeatedClass;
 
   Copies(ServerRun run, LoadersInUse loaders) {
@@ -44,6 +47,7 @@ final class Copies {
     if (copy == null) {
       copy = new Copy(owner.getClassLoader(), new HostClass(loaders, woven), run);
       byLoader.put(owner.getClassLoader(), copy);
+      lastCreated = copy;
     }
     // Generated classes have ever new names.
     if (byClassName.size() >= MAX_CLASS_NAMES) {
@@ -56,7 +60,11 @@ final class Copies {
 
   /** Returns the copies whose classes are still loaded, in no order. */
   synchronized List<Copy> loaded() {
-    return new ArrayList<>(byLoader.values());
+    // Most servers have one copy, and iterating over the map would load three classes at their
+    // start.
+    return lastCreated != null && byLoader.size() == 1 && byLoader.containsValue(lastCreated)
+        ? List.of(lastCreated)
+        : new ArrayList<>(byLoader.values());
   }
 
   /** Returns whether a class has come in two loaders, unlike the classes of a server's modules. */

@@ -3,9 +3,6 @@ package dev.usagetelemetry.capture;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
-import dev.usagetelemetry.reflect.Types;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +21,7 @@ final class Copy {
   private final ServerRun run;
 
   /** The names of the captures that have signaled a start. */
-  private final Set<String> starts = ConcurrentHashMap.newKeySet(1);
+  final Set<String> starts = ConcurrentHashMap.newKeySet(1);
 
   /** Whether a hook of this copy has signaled a stop, and none a start since. */
   volatile boolean hasStopped;
@@ -76,56 +73,5 @@ final class Copy {
   /** Returns null for the boot loader, and once the classes are unloaded. */
   @Nullable ClassLoader loader() {
     return loader.get();
-  }
-
-  /**
-   * Returns whether this copy has no server of its own, and lends its classes to that of another.
-   */
-  boolean isSharedWith(Copy other) {
-    var starter = other.host.get();
-    return !hasStarted()
-        && other.hasStarted()
-        && starter != null
-        && CustomLoaders.outlives(loader(), starter);
-  }
-
-  /** Returns whether {@code until} has taken every server out of its set. */
-  boolean hasClosedItsServers() {
-    // A server may replace the JDK's sockets, so their end is no stop.
-    return hasStarted()
-        && loader() != null
-        && starts.stream()
-            .allMatch(
-                slot -> captures.get(slot) instanceof SetCapture set && set.objects.wasEmptied());
-  }
-
-  /**
-   * Returns whether a server of this copy is still in the JVM's set, and not known to be closed.
-   */
-  boolean hasOpenServerIn(CapturedObjects all) {
-    for (var slot : starts) {
-      if (captures.get(slot) instanceof SetCapture set
-          && set.objects.liveElements().stream()
-              .anyMatch(server -> all.holds(slot, server) && mayBeOpen(server))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Asks a channel of Netty, since the native ones have no {@code until}. Any other server might
-   * block. Unlike reflection, a method handle asks the loader for no types of other methods.
-   */
-  private static boolean mayBeOpen(Object server) {
-    try {
-      return !Types.isInstance(server, "io.netty.channel.Channel")
-          || (boolean)
-              MethodHandles.publicLookup()
-                  .findVirtual(server.getClass(), "isOpen", MethodType.methodType(boolean.class))
-                  .invoke(server);
-    } catch (Throwable noAnswer) {
-      return true;
-    }
   }
 }

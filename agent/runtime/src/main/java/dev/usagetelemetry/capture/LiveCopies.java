@@ -2,6 +2,9 @@ package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.reflect.EndedLoaders;
+import dev.usagetelemetry.reflect.Types;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,9 +32,9 @@ public final class LiveCopies {
       var hasStopped =
           copy.hasStopped
               && all.copies.hasRepeatedClass()
-              && loaded.stream().noneMatch(copy::isSharedWith);
+              && loaded.stream().noneMatch(other -> isSharedWith(copy, other));
       var hasEnded =
-          hasStopped || copy.hasClosedItsServers() || EndedLoaders.includes(copy.loader());
+          hasStopped || hasClosedItsServers(copy) || EndedLoaders.includes(copy.loader());
       (hasEnded ? ended : live).add(copy);
     }
   }
@@ -54,7 +57,7 @@ public final class LiveCopies {
 
   /** Returns whether a copy has ended, but has left a server open, such as a listening channel. */
   public boolean hasAbandonedServer() {
-    return ended.stream().anyMatch(copy -> copy.hasOpenServerIn(all));
+    return ended.stream().anyMatch(this::hasOpenServer);
   }
 
   /** Returns the loader of a copy that counts, or else the system loader. */
@@ -125,5 +128,53 @@ public final class LiveCopies {
 
   private static boolean isOnClassPath(Class<?> type) {
     return CustomLoaders.isOfTheJvm(type.getClassLoader());
+  }
+
+  /** Returns whether a copy has no server of its own, and lends its classes to that of another. */
+  private static boolean isSharedWith(Copy copy, Copy other) {
+    var starter = other.host.get();
+    return !copy.hasStarted()
+        && other.hasStarted()
+        && starter != null
+        && CustomLoaders.outlives(copy.loader(), starter);
+  }
+
+  /** Returns whether {@code until} has taken every server out of its set. */
+  private static boolean hasClosedItsServers(Copy copy) {
+    // A server may replace the JDK's sockets, so their end is no stop.
+    return copy.hasStarted()
+        && copy.loader() != null
+        && copy.starts.stream()
+            .allMatch(
+                slot ->
+                    copy.captures.get(slot) instanceof SetCapture set && set.objects.wasEmptied());
+  }
+
+  /** Returns whether a server of a copy is still in the JVM's set, and not known to be closed. */
+  private boolean hasOpenServer(Copy copy) {
+    for (var slot : copy.starts) {
+      if (copy.captures.get(slot) instanceof SetCapture set
+          && set.objects.liveElements().stream()
+              .anyMatch(server -> all.holds(slot, server) && mayBeOpen(server))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Asks a channel of Netty, since the native ones have no {@code until}. Any other server might
+   * block. Unlike reflection, a method handle asks the loader for no types of other methods.
+   */
+  private static boolean mayBeOpen(Object server) {
+    try {
+      return !Types.isInstance(server, "io.netty.channel.Channel")
+          || (boolean)
+              MethodHandles.publicLookup()
+                  .findVirtual(server.getClass(), "isOpen", MethodType.methodType(boolean.class))
+                  .invoke(server);
+    } catch (Throwable noAnswer) {
+      return true;
+    }
   }
 }
