@@ -60,8 +60,7 @@ final class Copies {
 
   /** Returns the copies whose classes are still loaded, in no order. */
   synchronized List<Copy> loaded() {
-    // Most servers have one copy, and iterating over the map would load three classes at their
-    // start.
+    // Most servers have one copy, and iterating would load three more classes at their start.
     return lastCreated != null && byLoader.size() == 1 && byLoader.containsValue(lastCreated)
         ? List.of(lastCreated)
         : new ArrayList<>(byLoader.values());

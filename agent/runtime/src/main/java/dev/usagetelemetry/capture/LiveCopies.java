@@ -110,8 +110,7 @@ public final class LiveCopies {
     for (var copy : live) {
       var hasOwn = main == null && (copy.hasStarted() || !all.run().hasEverStarted());
       var host = main == null ? null : jvm.find(loaded, main, copy.loader());
-      // A later release of a short profile's product may lack that class, and has its own first
-      // one.
+      // A later release of a short profile's product may begin with another class.
       if (hasOwn || (main != null && host == null && copy.loader() == all.loader())) {
         host = copy.host.get();
       }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 

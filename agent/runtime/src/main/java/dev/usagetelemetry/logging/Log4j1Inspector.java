@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

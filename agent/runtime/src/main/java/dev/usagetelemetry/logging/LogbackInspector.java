@@ -2,6 +2,7 @@ package dev.usagetelemetry.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;

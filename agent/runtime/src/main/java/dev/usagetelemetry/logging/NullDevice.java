@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.logging.Handler;

@@ -50,7 +50,6 @@ public final class ServerLog implements Output {
 
   @Override
   public Reach write(String text) {
-
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try {

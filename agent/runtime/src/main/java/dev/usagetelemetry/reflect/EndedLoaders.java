@@ -1,5 +1,9 @@
 package dev.usagetelemetry.reflect;
 
+import static dev.usagetelemetry.reflect.Reflected.call;
+import static dev.usagetelemetry.reflect.Reflected.field;
+import static dev.usagetelemetry.reflect.Reflected.get;
+
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +30,11 @@ public final class EndedLoaders {
     for (Class<?> type = loader.getClass(); type != null; type = type.getSuperclass()) {
       var name = type.getName();
       if (name.equals("org.apache.catalina.loader.WebappClassLoaderBase")) {
-        var state = ((Enum<?>) call(loader, "getState")).name();
+        var state = ((Enum<?>) get(loader, "getState")).name();
         return state.startsWith("STOP") || state.startsWith("DESTROY");
       } else if (name.startsWith("org.eclipse.jetty.") && name.endsWith(".WebAppClassLoader")) {
         // A context drops its loader when it stops, and creates another when it starts again.
-        var inUse = (ClassLoader) call(call(loader, "getContext"), "getClassLoader");
+        var inUse = (ClassLoader) call(get(loader, "getContext"), "getClassLoader");
         while (inUse != null && inUse != loader) {
           inUse = inUse.getParent();
         }
@@ -44,20 +48,5 @@ public final class EndedLoaders {
       }
     }
     return false;
-  }
-
-  private static Object call(Object target, String getter) throws ReflectiveOperationException {
-    return target.getClass().getMethod(getter).invoke(target);
-  }
-
-  private static Object field(Object target, String name) throws ReflectiveOperationException {
-    for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
-      for (var field : type.getDeclaredFields()) {
-        if (field.getName().equals(name) && field.trySetAccessible()) {
-          return field.get(target);
-        }
-      }
-    }
-    throw new NoSuchFieldException(name);
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;

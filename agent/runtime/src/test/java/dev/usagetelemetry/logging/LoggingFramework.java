@@ -4,6 +4,7 @@ import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.JvmClasses;
+import dev.usagetelemetry.reflect.Reflected;
 import dev.usagetelemetry.wiring.AllLoadedClasses;
 import java.io.IOException;
 import java.io.PrintStream;

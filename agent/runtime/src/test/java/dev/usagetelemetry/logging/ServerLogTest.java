@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.reflect.Reflected;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.net.URL;

@@ -1,14 +1,14 @@
-package dev.usagetelemetry.logging;
+package dev.usagetelemetry.reflect;
 
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** Calls methods of a logging framework by their names, whichever copy of it a server has. */
-final class Reflected {
+/** Uses the members of a logging framework or a container by name, whichever copy a server has. */
+public final class Reflected {
 
   private Reflected() {}
 
-  static Object get(Object target, String name) throws ReflectiveOperationException {
+  public static Object get(Object target, String name) throws ReflectiveOperationException {
     var value = call(target, name);
     if (value == null) {
       throw new NoSuchFieldException(name);
@@ -16,16 +16,17 @@ final class Reflected {
     return value;
   }
 
-  static @Nullable Object call(Object target, String name) throws ReflectiveOperationException {
+  public static @Nullable Object call(Object target, String name)
+      throws ReflectiveOperationException {
     return method(target, name, 0).invoke(target);
   }
 
-  static @Nullable Object call(Object target, String name, @Nullable Object argument)
+  public static @Nullable Object call(Object target, String name, @Nullable Object argument)
       throws ReflectiveOperationException {
     return method(target, name, 1).invoke(target, argument);
   }
 
-  static Object field(Object owner, String name) throws ReflectiveOperationException {
+  public static Object field(Object owner, String name) throws ReflectiveOperationException {
     var value = fieldOrNull(owner, name);
     if (value == null) {
       throw new NoSuchFieldException(name);
@@ -33,7 +34,7 @@ final class Reflected {
     return value;
   }
 
-  static @Nullable Object fieldOrNull(Object owner, String name)
+  public static @Nullable Object fieldOrNull(Object owner, String name)
       throws ReflectiveOperationException {
     for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
       for (var field : type.getDeclaredFields()) {
@@ -45,11 +46,11 @@ final class Reflected {
     return null;
   }
 
-  static boolean isTrue(Object target, String name) throws ReflectiveOperationException {
+  public static boolean isTrue(Object target, String name) throws ReflectiveOperationException {
     return Boolean.TRUE.equals(call(target, name));
   }
 
-  static boolean has(Object target, String name, int parameters) {
+  public static boolean has(Object target, String name, int parameters) {
     try {
       method(target, name, parameters);
       return true;
