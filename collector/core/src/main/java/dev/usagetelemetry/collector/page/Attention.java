@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
+import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Statement;
 import dev.usagetelemetry.collector.figures.chart.Statement.Kind;
@@ -99,9 +100,10 @@ record Attention(
 
   private Amount amount(Statement statement) {
     var share = statement.share();
+    var state = statement.kind() == Kind.EXPOSED ? AffectedStatus.AFFECTED : AffectedStatus.UNKNOWN;
     return exposure()
         .filter(any -> statement.kind() == Kind.EXPOSED || statement.kind() == Kind.NOT_CHECKED)
-        .map(exposure -> new WhoIsExposed(exposure, share.total(), format).amountOfState(share))
+        .map(exposure -> new WhoIsExposed(exposure, share.total(), format).amountOf(state))
         .orElseGet(() -> format.of(share, statement.among()));
   }
 

@@ -35,6 +35,7 @@ record Topic(String name, boolean isOpen, List<ChartView> charts) {
 
   private static final String JAVA = "environment.javaVersion";
   private static final String USE = "How often features are used";
+  private static final String OTHER = "Other fields";
   private static final String MORE = "More";
   private static final String TIME = "Over time";
 
@@ -64,12 +65,14 @@ record Topic(String name, boolean isOpen, List<ChartView> charts) {
           && !Set.of(TREND, versionsOf(product)).contains(chart.id())) {
         var name = name(chart, product);
         topics.computeIfAbsent(name, none -> new ArrayList<>()).add(ChartView.of(chart, section));
-        if (!List.of("", TIME, USE, MORE).contains(name) && !COMMON.contains(key(chart))) {
+        if (!List.of("", TIME, MORE).contains(name) && !COMMON.contains(key(chart))) {
           own.add(name);
         }
       }
     }
-    topics.put(MORE, Optional.ofNullable(topics.remove(MORE)).orElse(List.of()));
+    for (var last : List.of(OTHER, MORE)) {
+      topics.put(last, Optional.ofNullable(topics.remove(last)).orElse(List.of()));
+    }
     var areFew = own.stream().map(topics::get).mapToInt(List::size).sum() <= MAX_OPEN_CHARTS;
     return topics.entrySet().stream()
         .filter(topic -> !topic.getValue().isEmpty())
@@ -99,7 +102,7 @@ record Topic(String name, boolean isOpen, List<ChartView> charts) {
     }
     var key = key(chart);
     if (key.equals(chart.id())) {
-      return COMMON.contains(key) ? MORE : "Other fields";
+      return COMMON.contains(key) ? MORE : OTHER;
     }
     return product.sections().getOrDefault(key, MORE);
   }

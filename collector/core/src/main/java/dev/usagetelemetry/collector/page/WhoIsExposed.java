@@ -8,8 +8,10 @@ import dev.usagetelemetry.collector.figures.exposure.Exposure;
 import dev.usagetelemetry.collector.figures.exposure.Exposure.Group;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Proportion;
+import dev.usagetelemetry.collector.suppression.Ranges;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The view model of {@code exposure.html}, the section "Who is exposed". */
@@ -60,34 +62,40 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
   }
 
   private Line line(String name, Group group) {
-    var share =
-        new Proportion(
-            group.count(), group.percent(), group.percentAtMost(), group.fewerThan(), total);
+
     var severity = group.severity();
     var shortLived = group.shortLived();
     return new Line(
         name,
         severity == null ? group.state().word() : "severity " + word(severity),
-        severity == null ? amountOfState(share) : format.of(share, exposure.among()),
+        severity == null ? amountOf(group.state()) : format.of(shareOf(group), exposure.among()),
         group.percent(),
         shortLived == null || shortLived.isZero() || group.state() != AffectedStatus.AFFECTED
             ? null
             : shortLived);
   }
 
-  /**
-   * Formats the share of a state such as "affected". If any share of this section is a range, so is
-   * this one, since a part could otherwise seem larger than its whole.
-   */
-  Amount amountOfState(Proportion share) {
-    var hasRange =
-        exposure.groups().stream().anyMatch(group -> group.percentAtMost() != null)
-            || exposure.advisories().stream().anyMatch(each -> each.percentAtMost() != null);
-    var hidesState =
-        exposure.groups().stream()
-            .anyMatch(group -> group.severity() == null && group.fewerThan() != null);
-    return format.of(
-        hasRange ? share.asRange(format.threshold(), hidesState) : share, exposure.among());
+  /** Formats the share of a state such as "affected", as a range if this section has any. */
+  Amount amountOf(AffectedStatus state) {
+    var states = exposure.groups().stream().filter(group -> group.severity() == null).toList();
+    var parts =
+        Stream.concat(
+            exposure.groups().stream().filter(group -> group.severity() != null).map(this::shareOf),
+            exposure.advisories().stream().map(this::shareOf));
+    var ranges =
+        new Ranges(format.threshold(), states.stream().map(this::shareOf).toList(), parts.toList());
+    var index = states.stream().map(Group::state).toList().indexOf(state);
+    return format.of(ranges.of(index), exposure.among());
+  }
+
+  private Proportion shareOf(Group group) {
+    return new Proportion(
+        group.count(), group.percent(), group.percentAtMost(), group.fewerThan(), total);
+  }
+
+  private Proportion shareOf(Exposure.OfAdvisory advisory) {
+    return new Proportion(
+        advisory.count(), advisory.percent(), advisory.percentAtMost(), null, total);
   }
 
   private static String name(Group group) {
@@ -111,12 +119,7 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
         .map(
             each ->
                 new Finding(
-                    each,
-                    word(each.severity()),
-                    format.of(
-                        new Proportion(
-                            each.count(), each.percent(), each.percentAtMost(), null, total),
-                        exposure.among())))
+                    each, word(each.severity()), format.of(shareOf(each), exposure.among())))
         .toList();
   }
 

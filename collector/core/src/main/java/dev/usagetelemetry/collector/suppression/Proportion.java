@@ -60,38 +60,6 @@ public record Proportion(
     return (count == null ? hiddenCount : count.number().longValue()) / total.number().longValue();
   }
 
-  /**
-   * Returns a single percentage of a {@link Partition} as the range that it stands for. Only
-   * published numbers are used, so the result reveals nothing more. Nobody and everybody are exact.
-   *
-   * @param isBesideHidden whether another group is hidden, whose clusters can blur the count by
-   *     more than half a step
-   */
-  public Proportion asRange(Threshold threshold, boolean isBesideHidden) {
-    if (count == null
-        || percent == null
-        || percentAtMost != null
-        || isNobody()
-        || count.equals(total)) {
-      return this;
-    }
-    var step = threshold.minGroup();
-    var shown = count.number().longValue();
-    var points = percent.number().longValue();
-    var all = total.number().doubleValue();
-    var least =
-        isBesideHidden
-            ? points - Rounder.MAX_POINTS_OFF
-            : (long) (100 * Math.max(step, shown - step / 2) / all);
-    var most =
-        isBesideHidden
-            ? points + Rounder.MAX_POINTS_OFF
-            : (long) Math.ceil(100 * (shown + (step - 1) / 2) / all);
-    var from = Math.max(1, Math.min(least, points));
-    var to = Math.min(99, Math.max(most, points));
-    return from >= to ? this : new Proportion(count, new Figure(from), new Figure(to), null, total);
-  }
-
   public Proportion inWholePercent() {
     return count != null && percent != null && percent.number() instanceof Double
         ? new Proportion(count, count.wholePercentOf(total), null, null, total)

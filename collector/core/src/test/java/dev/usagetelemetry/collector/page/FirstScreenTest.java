@@ -115,12 +115,12 @@ class FirstScreenTest {
     }
     product.store(JobMq.TODAY.minusDays(1), messages);
 
-    // The published 60 and 180 stand for 50 to 69, and 170 to 189.
+    // Only 51 to 69, and the remaining 171 to 189, are published as 60 and 180.
     assertThat(words(20, JobMq.TODAY))
         .containsPattern("critical\\d+ to 2\\d%")
         .contains(
-            "affected20 to 29%",
-            "no known advisory70 to 79%", "20 to 29% of installations with a known vulnerability");
+            "affected21 to 29%",
+            "no known advisory71 to 79%", "21 to 29% of installations with a known vulnerability");
     assertThat(words(1, JobMq.TODAY)).contains("affected27%", "no known advisory73%");
   }
 
