@@ -62,7 +62,6 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
   }
 
   private Line line(String name, Group group) {
-
     var severity = group.severity();
     var shortLived = group.shortLived();
     return new Line(

@@ -38,7 +38,7 @@ public record Ranges(Threshold threshold, List<Proportion> groups, List<Proporti
         to = Math.max(to, bounds(part).to);
       }
     }
-    // The range includes the percentage that the other outputs have.
+    // The range includes the percentage that figures.json has.
     var percent = share.percent().number().longValue();
     from = Math.max(1, Math.min(from, percent));
     to = Math.min(99, Math.max(to, percent));
@@ -53,6 +53,7 @@ public record Ranges(Threshold threshold, List<Proportion> groups, List<Proporti
 
   private Bounds bounds(Proportion share) {
     if (share.count() == null || share.percent() == null || !share.isSomebody()) {
+      // An unknown share has no counted members: the doubtful ones are in a group of their own.
       return new Bounds(0, share.fewerThan() == null ? 0 : 100);
     }
     var percent = share.percent().number().longValue();
