@@ -97,6 +97,7 @@ final class Oracle {
       var oracle = new Oracle(world, verdict, product, figures.at("/inventory/nodes").asLong(0));
       new PictureChecks(oracle, page).judge();
       page = new FirstScreenChecks(oracle).judge(page);
+      page = new RiskChecks(oracle).rangesOfStates(page);
       oracle.judgeProduct();
       new ServiceChecks(world, verdict).judge(published);
       new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));

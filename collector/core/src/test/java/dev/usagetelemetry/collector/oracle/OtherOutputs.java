@@ -171,7 +171,7 @@ final class OtherOutputs {
         .forEach(each -> written.add(each.group().replace(",", "")));
   }
 
-  /** The page lacks the sentences that {@link FirstScreenChecks} has judged. */
+  /** The page lacks what {@link FirstScreenChecks} and {@link RiskChecks} have judged on it. */
   void judge(Published published, String page) {
     var keys =
         METRICS

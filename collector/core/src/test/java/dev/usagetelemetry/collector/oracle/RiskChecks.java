@@ -33,6 +33,10 @@ final class RiskChecks {
               + "(?: \\(short-lived ones among them: (?:fewer than \\d+|([\\d,]+))\\))?"
               + "(\\. It will be (?:(\\d+)(?: to (\\d+))?%|fewer than (\\d+) installations) in 90 days if nobody updates)?");
 
+  private static final Pattern RANGE_OF_STATE =
+      Pattern.compile(
+          "<tr class=\"(affected|unknown|unaffected)\"><th[^<]*</th><td>(\\d+) to (\\d+)%");
+
   private final Oracle oracle;
   private final World world;
   private final Verdict verdict;
@@ -87,27 +91,65 @@ final class RiskChecks {
     warns("versions.unsupported", hasEndedIn(0));
   }
 
+  /**
+   * Judges the ranges of states such as "affected" on the page, which figures.json may have as
+   * single percentages. Returns the page without these ranges.
+   */
+  String rangesOfStates(String page) {
+    return RANGE_OF_STATE
+        .matcher(page)
+        .replaceAll(
+            row -> {
+              var group = Oracle.find(oracle.product.at("/exposure/groups"), "state", row.group(1));
+              verdict.share(
+                  row.group(1) + " on the page",
+                  number(row.group(2)),
+                  number(row.group(3)),
+                  size(group, oracle.unit),
+                  active.all(oracle.unit));
+              return "";
+            });
+  }
+
+  private static Predicate<Message> members(JsonNode group) {
+    var severity = text(group, "severity");
+    return each ->
+        text(group, "state").equals(each.exposure())
+            && (severity.isEmpty() || severity.equals(each.severity()));
+  }
+
+  /** Returns whether any node puts its installation into this group, since no group is worse. */
+  private static boolean isRisk(JsonNode group) {
+    return text(group, "state").equals("affected")
+        && List.of("", "critical").contains(text(group, "severity"));
+  }
+
+  private static Predicate<Message> worseThan(JsonNode group) {
+    var severity = text(group, "severity");
+    return each ->
+        switch (text(group, "state")) {
+          case "affected" ->
+              !each.severity().isEmpty()
+                  && WORST_FIRST.indexOf(each.severity()) < WORST_FIRST.indexOf(severity);
+          case "unknown" -> each.exposure().equals("affected");
+          default -> !each.exposure().equals("unaffected");
+        };
+  }
+
+  private Range size(JsonNode group, Unit unit) {
+    var who = members(group);
+    return isRisk(group) ? active.risk(unit, who) : active.group(unit, who, worseThan(group));
+  }
+
   private void group(JsonNode group) {
     verdict.keys(group, "state severity count percent percentAtMost fewerThan shortLived");
     var state = text(group, "state");
     var severity = text(group, "severity");
-    Predicate<Message> who =
-        each ->
-            state.equals(each.exposure())
-                && (severity.isEmpty() || severity.equals(each.severity()));
-    Predicate<Message> worse =
-        each ->
-            switch (state) {
-              case "affected" ->
-                  !each.severity().isEmpty()
-                      && WORST_FIRST.indexOf(each.severity()) < WORST_FIRST.indexOf(severity);
-              case "unknown" -> each.exposure().equals("affected");
-              default -> !each.exposure().equals("unaffected");
-            };
+    var who = members(group);
     if (group.path("count").isNull() && !group.path("fewerThan").isNumber()) {
       verdict.require(
           state.equals("affected")
-              && active.group(oracle.unit, who, worse).least() == 0
+              && active.group(oracle.unit, who, worseThan(group)).least() == 0
               && world.lately(7).stream().anyMatch(Message::isPartlyUnchecked),
           "unknown without a cause",
           group);
@@ -119,11 +161,10 @@ final class RiskChecks {
             || active.risk(oracle.unit, Message::isPartlyUnchecked).least() == 0,
         "nobody, although some were not checked",
         group);
-    var isRisk = state.equals("affected") && (severity.isEmpty() || severity.equals("critical"));
     share(
         (state + " " + severity).strip(),
         group,
-        unit -> isRisk ? active.risk(unit, who) : active.group(unit, who, worse),
+        unit -> size(group, unit),
         severity.isEmpty() ? 1 : 2);
     verdict.between(
         "short-lived " + state,
@@ -135,7 +176,7 @@ final class RiskChecks {
                 + active.doubt(oracle.unit)
                 + verdict.halfStep()
                 + 1));
-    if (isRisk && severity.isEmpty() && group.path("percent").isNumber()) {
+    if (isRisk(group) && severity.isEmpty() && group.path("percent").isNumber()) {
       var truth = 100 * active.risk(oracle.unit, who).truth() / active.all(oracle.unit).truth();
       var from = group.path("percent").asDouble();
       oracle.measure(

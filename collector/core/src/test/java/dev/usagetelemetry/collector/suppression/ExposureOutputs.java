@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.advisory.Osv;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +37,10 @@ final class ExposureOutputs {
   private static final Pattern PART = Pattern.compile("(?s)class=\"card exposure\">.*?</figure>");
   private static final Pattern COUNT =
       Pattern.compile("<td>(?:fewer than )?(\\d+(?: to \\d+)?(?:% <small>\\d+)?)[^<.]*<");
+
+  private static final Pattern RANGE_OF_STATE =
+      Pattern.compile(
+          "<tr class=\"(affected|unknown|unaffected)\"><th[^<]*</th><td>(\\d+) to (\\d+)%");
 
   private final Map<String, Long> counts = new HashMap<>();
 
@@ -81,10 +86,13 @@ final class ExposureOutputs {
     assertThat(counts).containsEntry(name(labels) + SHORT_LIVED, count);
   }
 
-  /** Each number in its tables is a count, a percentage or a limit of figures.json. */
+  /**
+   * Each number in its tables is a count, a percentage or a limit of figures.json. Only a state
+   * such as "affected" may have a range around its percentage instead.
+   */
   void page(String html) {
     var cells =
-        PART.matcher(html)
+        PART.matcher(RANGE_OF_STATE.matcher(html).replaceAll(this::asPublished))
             .results()
             .flatMap(part -> COUNT.matcher(part.group()).results())
             .toList();
@@ -95,6 +103,29 @@ final class ExposureOutputs {
             .map(value -> value.asString(""))
             .toList();
     cells.forEach(cell -> assertThat(known).contains(cell.group(1).split("\\D+", 0)));
+  }
+
+  /** Judges the range of a state, and returns that cell with the numbers of figures.json. */
+  private String asPublished(MatchResult row) {
+    var state =
+        exposure
+            .path("groups")
+            .valueStream()
+            .filter(each -> name(each).equals(row.group(1)))
+            .findAny()
+            .orElseThrow();
+    var percent = state.path("percent").asInt();
+    var from = Integer.parseInt(row.group(2));
+    var to = Integer.parseInt(row.group(3));
+    if (state.has("percentAtMost")) {
+      assertThat(List.of(from, to)).containsExactly(percent, state.path("percentAtMost").asInt());
+    } else {
+      assertThat(percent).isBetween(from, to);
+      assertThat(exposure.findValues("percentAtMost"))
+          .as("the ranges beside it")
+          .anyMatch(JsonNode::isNumber);
+    }
+    return "<td>" + percent + "%";
   }
 
   private static String name(JsonNode row) {
