@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the sentences that a vendor would quote. */
 class FirstScreenTest {
@@ -21,6 +24,9 @@ class FirstScreenTest {
   private static final String RECORDS =
       Osv.record("CVE-2026-1", "CRITICAL", "introduced=0 fixed=2.0.0")
           + Osv.record("CVE-2026-2", "LOW", "introduced=3.0.0 fixed=3.9.1");
+
+  private static final Pattern TOPIC =
+      Pattern.compile("<details class=\"topic\"( open)?><summary>([^<]+)");
 
   @TempDir Path folder;
 
@@ -103,17 +109,7 @@ class FirstScreenTest {
   /** Of 240 installations, 64 are affected. All but two have the critical one. */
   @Test
   void a_whole_and_its_headline_are_ranges_if_a_part_is_one() throws Exception {
-    product = new JobMq(folder.resolve("ranges"), folder.resolve("job-mq.json"));
-    var messages = new ArrayList<String>();
-    for (var at = 0; at < 240; at++) {
-      messages.add(
-          """
-        {"version": "%s", "uptime": "9.00:00:00", "cluster": {"nodeId": "%08d-0000-8000-8000-000000000000"}}
-        """
-              .formatted(
-                  at < 62 ? "1.0.0" : at < 64 ? "3.0.0" : at < 236 ? "3.9.1" : "3.9.2", at + 1));
-    }
-    product.store(JobMq.TODAY.minusDays(1), messages);
+    storeAffected(64);
 
     // Only 51 to 69, and the remaining 171 to 189, are published as 60 and 180.
     assertThat(words(20, JobMq.TODAY))
@@ -124,17 +120,97 @@ class FirstScreenTest {
     assertThat(words(1, JobMq.TODAY)).contains("affected27%", "no known advisory73%");
   }
 
+  /** Ranges that moved with the true number would tell a reader what the rounding hides. */
+  @Test
+  void fleets_with_the_same_published_figures_have_the_same_ranges() throws Exception {
+    storeAffected(64);
+    var first = figures(20, JobMq.TODAY);
+    var firstWords = words(first);
+    assertThat(firstWords).contains("affected21 to 29%");
+
+    for (var affected : List.of(63, 66, 69)) {
+      storeAffected(affected);
+      var other = figures(20, JobMq.TODAY);
+
+      assertThat(Page.json(other)).isEqualTo(Page.json(first));
+      assertThat(words(other)).as("%s affected", affected).isEqualTo(firstWords);
+    }
+  }
+
   @Test
   void a_products_few_sections_are_open_and_come_before_the_common_ones() throws Exception {
-    var policy = Policies.of(new Threshold(1), List.of(), product.products(), List.of(), false);
+    assertThat(topicsWithOtherFields(1))
+        .startsWith(
+            "open: How often features are used",
+            "open: Configuration",
+            "open: Other fields",
+            "closed: Over time",
+            "closed: Environment",
+            "closed: More");
+  }
 
-    assertThat(Page.html(product.figures(policy, JobMq.TODAY)))
-        .containsSubsequence(
-            "<details class=\"topic\" open><summary>Configuration",
-            "<details class=\"topic\"><summary>Over time");
+  @Test
+  void sections_with_many_charts_still_come_first_but_are_closed() throws Exception {
+    assertThat(topicsWithOtherFields(20))
+        .startsWith(
+            "closed: How often features are used", "closed: Configuration", "closed: Other fields");
+  }
+
+  /** Stores 240 installations. Of the affected ones, 62 are critical and the few others low. */
+  private void storeAffected(int affected) throws Exception {
+    product = new JobMq(folder.resolve("affected-" + affected), folder.resolve("job-mq.json"));
+    var messages = new ArrayList<String>();
+    for (var at = 0; at < 240; at++) {
+      messages.add(
+          """
+          {"version": "%s", "uptime": "9.00:00:00",
+           "cluster": {"nodeId": "%08d-0000-8000-8000-000000000000"}}
+          """
+              .formatted(
+                  at < 62 ? "1.0.0" : at < affected ? "3.0.0" : at < 236 ? "3.9.1" : "3.9.2",
+                  at + 1));
+    }
+    product.store(JobMq.TODAY.minusDays(1), messages);
+  }
+
+  /** Returns the headings of a product that also has this many flags outside of any section. */
+  private List<String> topicsWithOtherFields(int count) throws Exception {
+    var schema = JsonMapper.shared().readTree(JobMq.SCHEMA);
+    var flags = new StringBuilder();
+    for (var at = 0; at < count; at++) {
+      schema.withObject("/properties/flag" + at).put("type", "boolean");
+      flags.append(", \"flag%d\": true".formatted(at));
+    }
+    product =
+        new JobMq(
+            folder.resolve("with-flags"),
+            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    product.store(
+        JobMq.TODAY.minusDays(1),
+        List.of(
+            """
+            {"version": "3.9.1", "uptime": "9.00:00:00", "countedFor": "1.00:00:00", "backups": 2,
+             "environment": {"javaVersion": 21}, "configuration": {"webSocketTls": true}%s}
+            """
+                .formatted(flags)));
+    return TOPIC
+        .matcher(Page.html(figures(1, JobMq.TODAY)))
+        .results()
+        .map(topic -> (topic.group(1) == null ? "closed: " : "open: ") + topic.group(2))
+        .toList();
   }
 
   private String words(int minGroup, LocalDate today) throws Exception {
+    return words(figures(minGroup, today));
+  }
+
+  private static String words(Figures figures) {
+    return Page.html(figures)
+        .replaceAll(
+            "(?s)<(style|script type=\"application/json|script>).*?</(style|script)>|<[^>]*>", "");
+  }
+
+  private Figures figures(int minGroup, LocalDate today) throws Exception {
     var list =
         Files.writeString(
             folder.resolve("versions.txt"),
@@ -145,8 +221,6 @@ class FirstScreenTest {
             Policies.of(
                 new Threshold(minGroup), List.of(list), product.products(), List.of(), false),
             Osv.read("job-mq", records, product.products(), warning -> {}));
-    return Page.html(product.figures(policy, today))
-        .replaceAll(
-            "(?s)<(style|script type=\"application/json|script>).*?</(style|script)>|<[^>]*>", "");
+    return product.figures(policy, today);
   }
 }
