@@ -113,6 +113,43 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- Chooses the runtime's tests that run again on the lowered classes. Surefire's
+                 includes cannot do that, since -Dtest replaces them. -->
+            <id>choose-tests-for-lowered-classes</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${skipUnitTests}</skip>
+              <target>
+                <sync todir="${project.build.directory}/chosen-tests">
+                  <fileset dir="runtime/target/test-classes" excludes="**/*Test.class **/*Test$*.class"/>
+                  <fileset dir="runtime/target/test-classes">
+                    <include name="**/ClassVersionTest*"/>
+                    <include name="**/reflect/*"/>
+                    <include name="**/classpath/*"/>
+                    <include name="**/capture/*"/>
+                    <include name="**/count/*"/>
+                    <include name="**/framework/*"/>
+                    <include name="**/expression/*"/>
+                    <include name="**/machine/*"/>
+                    <include name="**/report/*"/>
+                    <include name="**/settings/*"/>
+                    <include name="**/consent/*"/>
+                    <include name="**/notice/*"/>
+                    <include name="**/wiring/*"/>
+                    <!-- Slow, and about OSHI and a simulated fleet. -->
+                    <exclude name="**/OshiTest*"/>
+                    <exclude name="**/FleetPrivacyTest*"/>
+                    <!-- Counts loaded classes, and the backports are some more. -->
+                    <exclude name="**/SettingsCostTest*"/>
+                  </fileset>
+                </sync>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -127,7 +164,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Copies the runtime's tests, so that they can run on the lowered classes below. -->
+        <!-- Copies the chosen tests, so that they can run on the lowered classes below. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -142,7 +179,7 @@
               <mainClass>dev.usagetelemetry.lowering.Callers</mainClass>
               <classpathScope>compile</classpathScope>
               <arguments>
-                <argument>${project.basedir}/runtime/target/test-classes</argument>
+                <argument>${project.build.directory}/chosen-tests</argument>
                 <argument>${project.build.directory}/lowered-tests</argument>
               </arguments>
             </configuration>
@@ -166,28 +203,6 @@
               <testClassesDirectory>${project.build.directory}/lowered-tests</testClassesDirectory>
               <workingDirectory>${project.basedir}/runtime</workingDirectory>
               <reportsDirectory>${project.build.directory}/lowered-reports</reportsDirectory>
-              <includes>
-                <include>**/ClassVersionTest.java</include>
-                <include>**/reflect/*Test.java</include>
-                <include>**/classpath/*Test.java</include>
-                <include>**/capture/*Test.java</include>
-                <include>**/count/*Test.java</include>
-                <include>**/framework/*Test.java</include>
-                <include>**/expression/*Test.java</include>
-                <include>**/machine/*Test.java</include>
-                <include>**/report/*Test.java</include>
-                <include>**/settings/*Test.java</include>
-                <include>**/consent/*Test.java</include>
-                <include>**/notice/*Test.java</include>
-                <include>**/wiring/*Test.java</include>
-              </includes>
-              <excludes>
-                <!-- Slow, and about OSHI and a simulated fleet. -->
-                <exclude>**/OshiTest.java</exclude>
-                <exclude>**/FleetPrivacyTest.java</exclude>
-                <!-- Counts loaded classes, and the backports are some more. -->
-                <exclude>**/SettingsCostTest.java</exclude>
-              </excludes>
               <systemPropertyVariables>
                 <classes.release>8</classes.release>
               </systemPropertyVariables>
