@@ -124,7 +124,8 @@
             <configuration>
               <skip>${skipUnitTests}</skip>
               <target>
-                <sync todir="${project.build.directory}/chosen-tests">
+                <sync todir="${project.build.directory}/chosen-tests" overwrite="true">
+                  <!-- All helper classes and resources, since the chosen tests can use any of them. -->
                   <fileset dir="runtime/target/test-classes" excludes="**/*Test.class **/*Test$*.class"/>
                   <fileset dir="runtime/target/test-classes">
                     <include name="**/ClassVersionTest*"/>
@@ -203,6 +204,9 @@
               <testClassesDirectory>${project.build.directory}/lowered-tests</testClassesDirectory>
               <workingDirectory>${project.basedir}/runtime</workingDirectory>
               <reportsDirectory>${project.build.directory}/lowered-reports</reportsDirectory>
+              <includes>
+                <include>**/*Test.java</include>
+              </includes>
               <systemPropertyVariables>
                 <classes.release>8</classes.release>
               </systemPropertyVariables>

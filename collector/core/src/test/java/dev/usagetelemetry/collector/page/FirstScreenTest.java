@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the sentences that a vendor would quote. */
@@ -35,9 +36,7 @@ class FirstScreenTest {
   /** Of 300 installations, 5 run 1.0.0 and 100 run 3.0.0. 120 report a flag, and 90 have set it. */
   @BeforeEach
   void storeFleet() throws Exception {
-    var schema =
-        Files.writeString(folder.resolve("job-mq.json"), JobMq.withDeprecations().toString());
-    product = new JobMq(folder.resolve("data"), schema);
+    product = emptyProduct(JobMq.withDeprecations());
     var messages = new ArrayList<String>();
     for (var at = 0; at < 300; at++) {
       messages.add(
@@ -76,10 +75,7 @@ class FirstScreenTest {
     var components = schema.withObject("/properties/components").put("type", "object");
     components.putObject("propertyNames").put("type", "string").put("pattern", "^[a-z]+$");
     components.set("additionalProperties", schema.at("/properties/version"));
-    product =
-        new JobMq(
-            folder.resolve("with-tomcat"),
-            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    product = emptyProduct(schema);
     product.store(
         JobMq.TODAY.minusDays(1),
         List.of("{\"version\": \"3.9.1\", \"components\": {\"tomcat\": \"9.0.54\"}}"));
@@ -106,7 +102,6 @@ class FirstScreenTest {
         .doesNotContain("out of support within");
   }
 
-  /** Of 240 installations, 64 are affected. All but two have the critical one. */
   @Test
   void a_whole_and_its_headline_are_ranges_if_a_part_is_one() throws Exception {
     storeAffected(64);
@@ -156,9 +151,18 @@ class FirstScreenTest {
             "closed: How often features are used", "closed: Configuration", "closed: Other fields");
   }
 
-  /** Stores 240 installations. Of the affected ones, 62 are critical and the few others low. */
+  private JobMq emptyProduct(JsonNode schema) throws Exception {
+    return new JobMq(
+        Files.createTempDirectory(folder, "data"),
+        Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+  }
+
+  /**
+   * Stores 240 installations. The critical advisory affects 62 of them, and the low advisory
+   * affects as many more as it takes to reach the given number.
+   */
   private void storeAffected(int affected) throws Exception {
-    product = new JobMq(folder.resolve("affected-" + affected), folder.resolve("job-mq.json"));
+    product = emptyProduct(JobMq.withDeprecations());
     var messages = new ArrayList<String>();
     for (var at = 0; at < 240; at++) {
       messages.add(
@@ -181,10 +185,7 @@ class FirstScreenTest {
       schema.withObject("/properties/flag" + at).put("type", "boolean");
       flags.append(", \"flag%d\": true".formatted(at));
     }
-    product =
-        new JobMq(
-            folder.resolve("with-flags"),
-            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    product = emptyProduct(schema);
     product.store(
         JobMq.TODAY.minusDays(1),
         List.of(
