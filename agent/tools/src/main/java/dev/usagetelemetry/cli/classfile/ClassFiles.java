@@ -1,6 +1,10 @@
 package dev.usagetelemetry.cli.classfile;
 
 import dev.usagetelemetry.bytecode.ClassCode;
+import dev.usagetelemetry.bytecode.MethodName;
+import dev.usagetelemetry.bytecode.Placement;
+import dev.usagetelemetry.bytecode.SourceMethods;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.profile.JdkReaders;
 import dev.usagetelemetry.profile.NearestKey;
 import java.io.IOException;
@@ -124,6 +128,30 @@ public final class ClassFiles {
   public Optional<ClassCode> code(String name) {
     return codes.computeIfAbsent(
         name, any -> read(name, classFile -> ClassCode.read(new ClassReader(classFile))));
+  }
+
+  /** Returns where the agent would place a counter of this method's calls, or why it refuses. */
+  public Placement placementOfCounter(MethodName method, Hook.Point point) {
+    return code(method.className())
+        .map(code -> new SourceMethods(code).placementOf(counterAt(method, point)))
+        .orElse(new Placement.At(List.of()));
+  }
+
+  private static Hook counterAt(MethodName method, Hook.Point point) {
+    return new Hook(
+        "",
+        method.className(),
+        method.isConstructor() ? Hook.Point.EXIT : point,
+        method.name(),
+        method.parameters(),
+        new Hook.Taken(Hook.Taken.THIS),
+        null,
+        "",
+        "",
+        Hook.Effect.COUNT,
+        Hook.Meaning.NOTHING,
+        "",
+        List.of());
   }
 
   private <T> Optional<T> read(String name, Function<byte[], T> reader) {

@@ -5,7 +5,6 @@ import dev.usagetelemetry.bytecode.MethodCode;
 import dev.usagetelemetry.bytecode.MethodName;
 import dev.usagetelemetry.bytecode.Obstacle;
 import dev.usagetelemetry.bytecode.Placement;
-import dev.usagetelemetry.bytecode.SourceMethods;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.profile.HookPhrase;
@@ -78,7 +77,7 @@ final class AnnotatedMethods {
   }
 
   private boolean isForwarder(MethodName method) {
-    return placement(method) instanceof Placement.Refused refused
+    return classes.placementOfCounter(method, point) instanceof Placement.Refused refused
         && refused.obstacle() == Obstacle.FORWARDER;
   }
 
@@ -180,7 +179,7 @@ final class AnnotatedMethods {
    * or a profile cannot name the method.
    */
   private boolean addPlace(MethodName method, Set<String> places) {
-    var placement = placement(method);
+    var placement = classes.placementOfCounter(method, point);
     if (placement instanceof Placement.Refused refused) {
       leaveOut(method, refused.advice(point));
       return false;
@@ -191,30 +190,6 @@ final class AnnotatedMethods {
       places.add(method.phrase(point));
     }
     return true;
-  }
-
-  private Placement placement(MethodName method) {
-    return classes
-        .code(method.className())
-        .map(code -> new SourceMethods(code).placementOf(counterAt(method)))
-        .orElse(new Placement.At(List.of()));
-  }
-
-  private Hook counterAt(MethodName method) {
-    return new Hook(
-        "",
-        method.className(),
-        method.isConstructor() ? Hook.Point.EXIT : point,
-        method.name(),
-        method.parameters(),
-        new Hook.Taken(Hook.Taken.THIS),
-        null,
-        "",
-        "",
-        Hook.Effect.COUNT,
-        Hook.Meaning.NOTHING,
-        "",
-        List.of());
   }
 
   private void leaveOut(MethodName method, String why) {

@@ -13,8 +13,6 @@ import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileException;
 import dev.usagetelemetry.profile.ProfileReader;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,8 +49,7 @@ public record NextSteps(String from, Map<String, String> steps) {
     steps = sorted;
   }
 
-  public static List<NextSteps> fromClass(String name, List<Path> places) throws IOException {
-    var classes = ClassFiles.in(places);
+  public static List<NextSteps> fromClass(String name, ClassFiles classes) {
     if (classes.find(name).isEmpty()) {
       throw new Command.Failed("there is no class " + name + classes.suggestName(name));
     }
@@ -65,9 +62,8 @@ public record NextSteps(String from, Map<String, String> steps) {
    * @throws Command.Failed if the expression does not resolve, or the class files do not give its
    *     type
    */
-  public static List<NextSteps> from(Profile profile, String expression, List<Path> places)
-      throws IOException, ProfileException {
-    var classes = ClassFiles.in(places);
+  public static List<NextSteps> from(Profile profile, String expression, ClassFiles classes)
+      throws ProfileException {
     var found =
         new TypeResolver(profile, classes).resolve(ProfileReader.expression(expression, profile));
     if (found instanceof Missing missing) {

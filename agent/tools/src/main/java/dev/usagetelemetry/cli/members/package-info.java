@@ -1,4 +1,4 @@
-/** The command {@code members}, which lists what a profile can read. */
+/** The command {@code members}, which lists what a profile can read and hook. */
 @NullMarked
 package dev.usagetelemetry.cli.members;
 

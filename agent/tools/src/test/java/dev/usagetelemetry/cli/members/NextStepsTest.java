@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.cli.check.Shop;
 import dev.usagetelemetry.cli.check.Turnstile;
+import dev.usagetelemetry.cli.classfile.ClassFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,9 @@ class NextStepsTest {
 
   @Test
   void lists_only_the_fields_and_reading_methods_of_a_class() throws Exception {
-    var steps = NextSteps.fromClass(Shop.class.getName(), List.of(Path.of("target/test-classes")));
+    var steps =
+        NextSteps.fromClass(
+            Shop.class.getName(), ClassFiles.in(List.of(Path.of("target/test-classes"))));
 
     assertThat(steps.get(0).steps().entrySet())
         .map(step -> step.getKey() + " : " + step.getValue())
@@ -29,7 +32,8 @@ class NextStepsTest {
   @Test
   void offers_no_method_that_acts_by_its_name_or_by_its_body() throws Exception {
     var steps =
-        NextSteps.fromClass(Turnstile.class.getName(), List.of(Path.of("target/test-classes")));
+        NextSteps.fromClass(
+            Turnstile.class.getName(), ClassFiles.in(List.of(Path.of("target/test-classes"))));
 
     assertThat(steps.get(0).steps()).containsOnlyKeys(".meter", ".others", ".seen", ".seen()");
   }
