@@ -87,7 +87,8 @@ final class Log4j2Inspector {
       if (!Reflected.isTrue(appender, "getImmediateFlush")
           && !KnownCode.isA(manager, "log4j.core.appender.MemoryMappedFileManager")) {
         // The manager takes its own lock, and throws if it fails. If the event still waits in a
-        // queue, Log4j itself flushes at the end of that batch.
+        // queue, this flush misses it. Log4j flushes only the appenders of a batch's last event, so
+        // the text can stay in the buffer while events for another appender end each batch.
         Reflected.call(manager, "flush");
       }
       var stream = StreamInspector.of(manager);
