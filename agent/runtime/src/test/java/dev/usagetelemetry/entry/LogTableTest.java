@@ -101,8 +101,10 @@ class LogTableTest {
           inLog(
               "This is the short disclosure of a product that [asks "
                   + "first](consent.md#opting-in), after you have answered.");
-      case SENDING -> aboveMessage("The agent now sends this message, exactly as it is shown, unless it [cannot confirm"
-+ " that you can read it](troubleshooting.md#nothing-is-sent).");
+      case SENDING ->
+          aboveMessage(
+              "The agent now sends this message, exactly as it is shown, unless it [cannot confirm"
+                  + " that you can read it](troubleshooting.md#nothing-is-sent).");
       case SENDING_LABELED ->
           aboveMessage(
               "The agent sends this message with the [service "
