@@ -21,6 +21,7 @@ public final class ClassCode extends ClassVisitor {
 
   private static final Set<String> ATTRIBUTES_OF_SCALA = Set.of("Scala", "ScalaSig", "TASTY");
 
+  private final ClassReader classFile;
   private final Set<String> annotations = new HashSet<>();
   private final List<MethodCode> methods = new ArrayList<>();
 
@@ -30,14 +31,19 @@ public final class ClassCode extends ClassVisitor {
   private boolean isScala;
   private boolean isLocal;
 
-  private ClassCode() {
+  private ClassCode(ClassReader classFile) {
     super(Opcodes.ASM9);
+    this.classFile = classFile;
   }
 
   public static ClassCode read(ClassReader classFile) {
-    var code = new ClassCode();
+    var code = new ClassCode(classFile);
     classFile.accept(code, ClassReader.SKIP_FRAMES);
     return code;
+  }
+
+  ClassReader classFile() {
+    return classFile;
   }
 
   public boolean is(int flags) {

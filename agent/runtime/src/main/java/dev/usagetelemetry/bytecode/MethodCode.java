@@ -61,6 +61,10 @@ public final class MethodCode extends MethodVisitor {
     return name;
   }
 
+  int access() {
+    return access;
+  }
+
   public boolean is(int flags) {
     return (access & flags) != 0;
   }

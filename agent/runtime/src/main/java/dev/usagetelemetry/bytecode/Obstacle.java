@@ -21,6 +21,9 @@ public enum Obstacle {
           + " hook its entry, or the exit of the other"),
   LOST_ARGUMENTS(
       "a suspend function does not keep its arguments until its exit: take them at its entry"),
+  REUSED_SLOT(
+      "the compiled method overwrites that argument and then drops it, as after an optimizer, so"
+          + " its value at the exit is unknown: take it at the entry"),
   BEFORE_JAVA_5("a class file from before Java 5 can only have counters");
 
   private final String explanation;

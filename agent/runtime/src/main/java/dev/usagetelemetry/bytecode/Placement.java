@@ -33,8 +33,18 @@ public sealed interface Placement {
    * @param declared the method as its author wrote it
    * @param body the method that holds its code, with the same first local variables; the same
    *     method unless Kotlin has moved the code
+   * @param parameters what the body does to the slots that the hook reads
    */
-  record Site(MethodCode declared, MethodCode body) {
+  record Site(MethodCode declared, MethodCode body, List<ParameterSlot> parameters) {
+
+    Site(MethodCode declared, MethodCode body) {
+      this(declared, body, List.of());
+    }
+
+    public Frame frame() {
+      var name = declared.name();
+      return new Frame(declared.access(), name.name(), name.descriptor(), parameters);
+    }
 
     public boolean isIn(String method, String descriptor) {
       return body.name().name().equals(method) && body.name().descriptor().equals(descriptor);

@@ -31,8 +31,29 @@ public final class SourceMethods {
    * Kotlin coroutine, goes where it fires once for each call. Any other hook goes into each method
    * that it names: firing twice does no harm, and a server may start through a generated forwarder
    * such as Scala's {@code main}.
+   *
+   * <p>If a value that the hook reads is unknown in one overload, no overload gets the hook, since
+   * the others alone would give a count that is too low.
    */
   public Placement placementOf(Hook hook) {
+    var placement = methodsFor(hook);
+    if (!(placement instanceof At at)) {
+      return placement;
+    }
+    var sites = new ArrayList<Site>();
+    for (var site : at.sites()) {
+      var parameters = HookedParameters.read(code.classFile(), hook, site);
+      for (var parameter : parameters) {
+        if (parameter.isUnknown()) {
+          return new Refused(Obstacle.REUSED_SLOT, null);
+        }
+      }
+      sites.add(new Site(site.declared(), site.body(), parameters));
+    }
+    return new At(sites);
+  }
+
+  private Placement methodsFor(Hook hook) {
     var named = namedBy(hook);
     if (!hook.counts() && !named.isEmpty() && code.isBeforeJava5()) {
       return new Refused(Obstacle.BEFORE_JAVA_5, null);
@@ -116,7 +137,10 @@ public final class SourceMethods {
    */
   private MethodCode bodyOf(MethodCode method) {
     var body = twin(method, "$suspendImpl");
-    return body == null ? method : body;
+    var own = method.name();
+    // An optimizer may have removed a parameter of the static twin, which moves the other slots.
+    var expected = "(L" + own.owner() + ";" + own.descriptor().substring(1);
+    return body != null && body.name().descriptor().equals(expected) ? body : method;
   }
 
   private @Nullable MethodCode twin(MethodCode method, String suffix) {

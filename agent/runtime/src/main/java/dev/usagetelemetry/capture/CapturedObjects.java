@@ -26,6 +26,9 @@ public final class CapturedObjects {
   /** Why the value of a capture or a counter is unknown, for each name whose hook has failed. */
   private final Map<String, String> unknown;
 
+  /** Why a capture misses calls for good, for each name with a hook that was refused. */
+  private final Map<String, String> incomplete;
+
   private final ServerRun run;
   final HostClass host;
   private final ServerQueue queue;
@@ -37,6 +40,7 @@ public final class CapturedObjects {
   public CapturedObjects() {
     captures = new ConcurrentHashMap<>();
     unknown = new ConcurrentHashMap<>(0);
+    incomplete = new ConcurrentHashMap<>(0);
     run = new ServerRun(this);
     host = new HostClass(new LoadersInUse(), null);
     queue = new ServerQueue(host);
@@ -48,6 +52,7 @@ public final class CapturedObjects {
   CapturedObjects(CapturedObjects all, @Nullable Class<?> woven, Map<String, Capture> captures) {
     this.captures = captures;
     unknown = all.unknown;
+    incomplete = all.incomplete;
     run = all.run;
     host = new HostClass(all.loaders(), woven);
     queue = all.queue;
@@ -165,7 +170,20 @@ public final class CapturedObjects {
    * recorded for it.
    */
   public @Nullable String whyUnknown(String slot) {
-    return unknown.get(slot);
+    return incomplete.getOrDefault(slot, unknown.get(slot));
+  }
+
+  /**
+   * Records that a capture is unknown whatever its other hooks bring, since it has lost a place.
+   *
+   * @return whether that is new
+   */
+  public boolean recordIncomplete(String slot, String why) {
+    return incomplete.putIfAbsent(slot, why) == null;
+  }
+
+  public boolean isIncomplete(String slot) {
+    return incomplete.containsKey(slot);
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.usagetelemetry.profile.CaptureNames;
 import dev.usagetelemetry.profile.DerivedFromText;
 import dev.usagetelemetry.profile.PerElementLets;
 import dev.usagetelemetry.reflect.Comparing;
+import dev.usagetelemetry.reflect.ManyValues;
 import dev.usagetelemetry.reflect.Members;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.reflect.Unwrapping;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,7 @@ public final class Readings {
   private @Nullable Field upstreamVersion;
   private boolean readsCurrentFiles;
   private @Nullable CopyReaders copies;
+  private @Nullable Function<String, Optional<String>> whyOnlyGrows;
 
   /**
    * Creates the evaluator for one report.
@@ -103,6 +106,7 @@ public final class Readings {
     this.perElementLets = original.perElementLets;
     this.upstreamVersion = original.upstreamVersion;
     this.readsCurrentFiles = original.readsCurrentFiles;
+    this.whyOnlyGrows = isTolerant ? null : original.whyOnlyGrows;
     this.skipped = isTolerant ? new SkippedOperands() : original.skipped;
     this.tolerant = isTolerant ? this : new Readings(this, captured, true);
   }
@@ -110,6 +114,17 @@ public final class Readings {
   /** Returns the evaluator of one copy's view. It shares the counts, which reading has reset. */
   public Readings ofCopy(CapturedObjects view) {
     return view == captured ? this : new Readings(this, view, false);
+  }
+
+  /**
+   * Withholds the sets that keep objects which the server has removed. Versions and loggers may
+   * still come from such a set.
+   *
+   * @param whyOnlyGrows returns the reason for the name of such a set
+   */
+  public Readings withoutGrowingSets(Function<String, Optional<String>> whyOnlyGrows) {
+    this.whyOnlyGrows = whyOnlyGrows;
+    return this;
   }
 
   /** Sets the views of the copies that count. Call this last before any reading. */
@@ -434,7 +449,7 @@ public final class Readings {
   private void requireKnown(String capture) {
     var why = captured.whyUnknown(capture);
     if (why != null) {
-      throw new ReadingFailed(why);
+      throw captured.isIncomplete(capture) ? ReadingFailed.withheld(why) : new ReadingFailed(why);
     } else if (captured.isAmbiguous(capture)) {
       throw ReadingFailed.withheld("has had a further object since the server started");
     } else if (captured.hasEnded(capture)) {
@@ -462,7 +477,14 @@ public final class Readings {
       return counted == null ? null : counted.total();
     } else if (let == null) {
       requireKnown(name);
-      return captured.get(name);
+      var value = captured.get(name);
+      if (value instanceof ManyValues && whyOnlyGrows != null) {
+        var why = whyOnlyGrows.apply(name);
+        if (why.isPresent()) {
+          throw ReadingFailed.withheld(why.get());
+        }
+      }
+      return value;
     } else if (perElementLets.contains(name)) {
       return first(let, it);
     }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.instrument;
 
+import dev.usagetelemetry.bytecode.Frame;
 import dev.usagetelemetry.bytecode.StateMachine;
 import dev.usagetelemetry.model.Hook;
 import net.bytebuddy.jar.asm.MethodVisitor;
@@ -21,6 +22,9 @@ final class HookedMethod extends MethodVisitor {
       "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Class;I)V";
 
   private static final String COUNTING = "(Ljava/lang/Object;Ljava/lang/Object;I)V";
+
+  /** The largest stack size that a class file can state, and that an obfuscator may have stated. */
+  private static final int MAX_STACK = 0xFFFF;
 
   private final String dispatcher;
   private final Frame frame;
@@ -130,6 +134,6 @@ final class HookedMethod extends MethodVisitor {
 
   @Override
   public void visitMaxs(int maxStack, int maxLocals) {
-    super.visitMaxs(maxStack + Frame.EXTRA_STACK_SLOTS, maxLocals);
+    super.visitMaxs(Math.min(maxStack + Frame.EXTRA_STACK_SLOTS, MAX_STACK), maxLocals);
   }
 }

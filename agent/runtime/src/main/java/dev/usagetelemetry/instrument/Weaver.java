@@ -1,6 +1,9 @@
 package dev.usagetelemetry.instrument;
 
 import dev.usagetelemetry.bytecode.ClassCode;
+import dev.usagetelemetry.bytecode.Frame;
+import dev.usagetelemetry.bytecode.HookedParameters;
+import dev.usagetelemetry.bytecode.ParameterSlot;
 import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.bytecode.Placement.Site;
 import dev.usagetelemetry.bytecode.SourceMethods;
@@ -17,8 +20,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inserts the calls for hooks into a class's methods. Members and stack frames stay unchanged, so
- * that this also works when a loaded class is retransformed.
+ * Inserts the calls for hooks into a class's methods. The members stay unchanged, so that this also
+ * works when a loaded class is retransformed.
  *
  * <p>It uses Byte Buddy's ASM layer directly, which costs a cold JVM 26 classes and about 20 ms,
  * compared with 680 classes and 220 ms for {@code decorate} and {@code Advice}
@@ -73,10 +76,9 @@ final class Weaver {
   private byte @Nullable [] weaveKnown(byte[] classFile, List<Hook> hooks) {
     var reader = new ClassReader(classFile);
     var writer = new ClassWriter(reader, 0);
-    var hooked =
-        new HookedClass(
-            writer, hooks, needsReading(classFile, hooks) ? sites(reader, hooks) : null);
-    reader.accept(hooked, 0);
+    var sites = needsReading(classFile, reader, hooks) ? sites(reader, hooks) : null;
+    var hooked = new HookedClass(writer, hooks, sites);
+    reader.accept(hooked, hooked.copiesParameters() ? ClassReader.EXPAND_FRAMES : 0);
     // Write the class before reporting the hooks as placed: a method that has grown too long fails
     // only here.
     var woven = hooked.placed.isEmpty() ? null : writer.toByteArray();
@@ -92,13 +94,13 @@ final class Weaver {
 
   /**
    * Returns whether the class needs the analysis by {@link SourceMethods}, which may move or refuse
-   * a hook. Only counting hooks, class files older than Java 5 and Kotlin coroutines do, so most
-   * server starts need not load it.
+   * a hook. Only counting hooks, class files older than Java 5, Kotlin coroutines and methods that
+   * lose a parameter do, so most server starts need not load it.
    */
   @SuppressWarnings("deprecation") // The String constructor with a charset loads more classes.
-  private static boolean needsReading(byte[] classFile, List<Hook> hooks) {
+  private static boolean needsReading(byte[] classFile, ClassReader reader, List<Hook> hooks) {
     for (var hook : hooks) {
-      if (hook.counts()) {
+      if (hook.counts() || !HookedParameters.areInTheirSlots(reader, hook)) {
         return true;
       }
     }
@@ -139,6 +141,25 @@ final class Weaver {
       this.sites = sites;
     }
 
+    boolean copiesParameters() {
+      return !lostParameters(null, "").isEmpty();
+    }
+
+    /** Returns the parameters that hooks need a copy of in one method, or with null in any. */
+    private List<ParameterSlot> lostParameters(@Nullable String method, String descriptor) {
+      var lost = new ArrayList<ParameterSlot>(0);
+      for (var i = 0; sites != null && i < sites.size(); i++) {
+        for (var site : sites.get(i)) {
+          for (var parameter : site.parameters()) {
+            if (parameter.isLost() && (method == null || site.isIn(method, descriptor))) {
+              lost.add(parameter);
+            }
+          }
+        }
+      }
+      return lost;
+    }
+
     @Override
     public MethodVisitor visitMethod(
         int access,
@@ -150,17 +171,20 @@ final class Weaver {
       if ((access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) != 0) {
         return next;
       }
+      var lost = lostParameters(method, descriptor);
+      if (!lost.isEmpty()) {
+        next = ParameterCopies.visitor(next, lost);
+      }
       for (var i = 0; i < hooks.size(); i++) {
         var hook = hooks.get(i);
         if (sites != null) {
           for (var site : sites.get(i)) {
             if (site.isIn(method, descriptor)) {
-              next = hooked(next, hook, Frame.of(site.declared()), site.body().stateMachine());
+              next = hooked(next, hook, site.frame(), site.body().stateMachine());
             }
           }
         } else if (hook.matches(method, descriptor)) {
-          var isStatic = (access & Opcodes.ACC_STATIC) != 0;
-          next = hooked(next, hook, new Frame(isStatic, method, descriptor), null);
+          next = hooked(next, hook, new Frame(access, method, descriptor, List.of()), null);
         }
       }
       return next;

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -152,6 +153,28 @@ public record Hook(
    */
   public boolean takesValue() {
     return !counts() || effect == Effect.ADD || !texts.isEmpty();
+  }
+
+  /** Returns the arguments that this hook reads, with {@link Taken#THIS} for {@code this}. */
+  public List<Integer> parametersRead() {
+    var read = new ArrayList<Integer>(2);
+    if (takesValue() && !valueToCapture.isReturn()) {
+      read.add(valueToCapture.argument());
+    }
+    if (condition != null && !condition.tested().isReturn()) {
+      read.add(condition.tested().argument());
+    }
+    return read;
+  }
+
+  /**
+   * Returns the names of the captures that this hook waits for ({@code after}) or compares with
+   * ({@code if}). The first name is empty if there is no {@code after}.
+   */
+  public List<String> awaitedSlots() {
+    return condition != null && condition.kind() == Condition.Kind.CAPTURED
+        ? List.of(requiredSlot, condition.operand())
+        : List.of(requiredSlot);
   }
 
   /**

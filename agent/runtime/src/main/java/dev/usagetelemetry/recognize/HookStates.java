@@ -42,13 +42,17 @@ public final class HookStates {
 
   /**
    * Returns the captures (named objects or counters of the profile) for which a hook could not be
-   * placed and none is in place, as a map from "capture NAME" to the reason.
+   * placed and none is in place, or that have lost a place, as a map from "capture NAME" to the
+   * reason.
    */
   public Map<String, String> missingCaptures() {
     var missing = new TreeMap<String, String>();
     for (var hook : server.missed()) {
-      if (!server.hasPlaced(hook.slot())) {
-        missing.put("capture " + hook.slot(), server.whyMissed(hook));
+      var slot = hook.slot();
+      if (server.captured().isIncomplete(slot)) {
+        missing.put("capture " + slot, server.captured().whyUnknown(slot));
+      } else if (!server.hasPlaced(slot)) {
+        missing.put("capture " + slot, server.whyMissed(hook));
       }
     }
     return missing;

@@ -34,11 +34,11 @@ public final class Server {
 
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
 
-  /**
-   * Why a hook was not placed although its method exists, by the name under which the hook
-   * captures.
-   */
-  private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
+  /** Why a hook was not placed although its method exists. */
+  private final Map<Hook, String> refusals = new ConcurrentHashMap<>(0);
+
+  /** Why a set misses some removals, by the set's name. */
+  private final Map<String, String> lostRemovals = new ConcurrentHashMap<>(0);
 
   private volatile @Nullable WeakReference<Thread> firstThread;
 
@@ -94,6 +94,7 @@ public final class Server {
       firstThread = new WeakReference<>(Thread.currentThread());
     }
     add(hook, placed);
+    inheritLoss(hook);
   }
 
   /**
@@ -105,11 +106,38 @@ public final class Server {
   }
 
   public void recordRefusal(Hook hook, String why) {
-    refusals.put(hook.slot(), why);
+    refusals.put(hook, why);
+  }
+
+  /**
+   * Records that a capture misses the calls of a method that exists. The capture is then unknown,
+   * except that a set which only misses removals still has every object that it should have.
+   */
+  public void recordLostPlace(Hook hook, String why) {
+    if (hook.effect() == Hook.Effect.DROP) {
+      lostRemovals.put(hook.slot(), why);
+    } else if (captured.recordIncomplete(hook.slot(), why)) {
+      for (var other : placed) {
+        inheritLoss(other);
+      }
+    }
+  }
+
+  /** A hook that waits for a capture with a lost place may ignore calls that it should take. */
+  private void inheritLoss(Hook hook) {
+    for (var awaited : hook.awaitedSlots()) {
+      if (captured.isIncomplete(awaited)) {
+        recordLostPlace(hook, "waits for " + awaited + ", which " + captured.whyUnknown(awaited));
+      }
+    }
+  }
+
+  @Nullable String whyRemovalIsLost(String set) {
+    return lostRemovals.get(set);
   }
 
   String whyMissed(Hook hook) {
-    return refusals.getOrDefault(hook.slot(), "this version does not have it");
+    return refusals.getOrDefault(hook, "this version does not have it");
   }
 
   private static void add(Hook hook, List<Hook> to) {

@@ -89,14 +89,17 @@ final class SignalHandler implements SignalReceiver {
 
   /**
    * Records that a hook's method could not be instrumented. If the hook counts calls, its count
-   * becomes unknown, unless the method only forwards to another that may be counted instead.
+   * becomes unknown, unless the method only forwards to another that may be counted instead. Any
+   * capture becomes unknown if the method does not keep the hook's value.
    */
   @Override
   public void refused(Hook hook, Placement.Refused why) {
     var server = server(hook);
     var advice = why.advice(hook.point());
     server.recordRefusal(hook, advice);
-    if (hook.counts() && why.obstacle() != Obstacle.FORWARDER) {
+    if (why.obstacle() == Obstacle.REUSED_SLOT) {
+      server.recordLostPlace(hook, "has no hook at the " + hook.describe() + ": " + advice);
+    } else if (hook.counts() && why.obstacle() != Obstacle.FORWARDER) {
       server.captured().recordUnknown(hook.slot(), "cannot be counted: " + advice);
     }
   }

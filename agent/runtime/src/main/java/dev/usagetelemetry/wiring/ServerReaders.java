@@ -8,7 +8,7 @@ import dev.usagetelemetry.framework.SpringContexts;
 import dev.usagetelemetry.instrument.Modules;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.recognize.CountedPlaces;
+import dev.usagetelemetry.recognize.HookedPlaces;
 import dev.usagetelemetry.recognize.Server;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.MessageAssembler;
@@ -67,7 +67,7 @@ final class ServerReaders {
             profile.hooks(),
             server.nanosSinceFirstStart(),
             endsPeriod,
-            new CountedPlaces(profile.hooks(), server, classes)::exist),
+            new HookedPlaces(profile.hooks(), server, classes)::exist),
         type -> Modules.open(context.instrumentation(), type),
         classes);
   }
@@ -78,6 +78,7 @@ final class ServerReaders {
 
   private Readings forReport(Profile profile, Occasion occasion, List<CapturedObjects> copies) {
     return markingDistributors(profile, readings(profile, occasion == Occasion.MESSAGE))
+        .withoutGrowingSets(new HookedPlaces(profile.hooks(), server, classes)::whyOnlyGrows)
         .withCopies(profile, copies);
   }
 

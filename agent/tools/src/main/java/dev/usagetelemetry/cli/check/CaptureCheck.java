@@ -1,5 +1,6 @@
 package dev.usagetelemetry.cli.check;
 
+import dev.usagetelemetry.bytecode.ParameterSlot;
 import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks that the methods which a profile hooks to capture objects or count calls exist in the
@@ -112,10 +114,24 @@ final class CaptureCheck {
                 hooks.stream()
                     .flatMap(
                         hook ->
-                            SourceMethodCheck.finding(where, hook, hooks, resolver.hooked())
-                                .stream()))
+                            Stream.concat(
+                                SourceMethodCheck.finding(where, hook, hooks, resolver.hooked())
+                                    .stream(),
+                                reusedSlots(where, hook, resolver))))
         .distinct()
         .toList();
+  }
+
+  /** Warns of each value that an exit reads from a slot which an optimizer may have reused. */
+  private Stream<Finding> reusedSlots(String where, Hook hook, TypeResolver version) {
+    var note =
+        "%s: the method overwrites %s, and the hook takes the new value. After an optimizer, that"
+            + " can be another variable: take it at the entry, or keep the table of local variables";
+    return version.hooked().sitesOf(hook).stream()
+        .flatMap(site -> site.parameters().stream())
+        .filter(ParameterSlot::mayBeReused)
+        .map(slot -> slot.argument() == Hook.Taken.THIS ? "this" : "argument " + slot.argument())
+        .map(value -> Finding.note(where, note.formatted(hook.describe(), value)));
   }
 
   private List<String> lackingAll(List<Hook> hooks) {
@@ -165,22 +181,11 @@ final class CaptureCheck {
     if (!replacements.isEmpty()) {
       causes.excuse(hook.slot());
     }
-    for (var slot : awaitedBy(hook)) {
-      if (replacements.stream().anyMatch(other -> !awaitedBy(other).contains(slot))) {
+    for (var slot : hook.awaitedSlots()) {
+      if (replacements.stream().anyMatch(other -> !other.awaitedSlots().contains(slot))) {
         causes.excuse(slot);
       }
     }
-  }
-
-  /**
-   * Returns the names of the captured objects that a hook waits for ({@code after}) or compares
-   * with ({@code if}). The first name is an empty string if there is no {@code after}.
-   */
-  private static List<String> awaitedBy(Hook hook) {
-    var condition = hook.condition();
-    return condition != null && condition.kind() == Hook.Condition.Kind.CAPTURED
-        ? List.of(hook.requiredSlot(), condition.operand())
-        : List.of(hook.requiredSlot());
   }
 
   /** Returns whether a hook is a start, or shows the product of a profile that has no start. */

@@ -16,6 +16,7 @@ import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Condition.Kind;
 import dev.usagetelemetry.model.Hook.Taken;
 import dev.usagetelemetry.model.Profile;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ public final class HookedMethods {
 
   private final ClassFiles classes;
   private final DeclaredMembers members;
+  private final Map<Hook, Placement> placements = new HashMap<>();
 
   HookedMethods(ClassFiles classes, DeclaredMembers members) {
     this.classes = classes;
@@ -119,7 +121,13 @@ public final class HookedMethods {
    * Returns the methods into which the agent would insert this hook, or why it refuses the hook.
    */
   public Placement placementOf(Hook hook) {
-    return source(hook).map(source -> source.placementOf(hook)).orElse(NOWHERE);
+    return placements.computeIfAbsent(
+        hook, any -> source(hook).map(source -> source.placementOf(hook)).orElse(NOWHERE));
+  }
+
+  /** Returns the methods into which the agent would insert this hook; none if it is refused. */
+  public List<Placement.Site> sitesOf(Hook hook) {
+    return placementOf(hook) instanceof Placement.At at ? at.sites() : List.of();
   }
 
   /**
@@ -140,9 +148,7 @@ public final class HookedMethods {
    */
   Stream<Method> matchingMethods(Hook hook) {
     var descriptors =
-        placementOf(hook) instanceof Placement.At at
-            ? at.sites().stream().map(site -> site.declared().name().descriptor()).toList()
-            : List.<String>of();
+        sitesOf(hook).stream().map(site -> site.declared().name().descriptor()).toList();
     return classes.find(hook.className()).stream()
         .flatMap(shape -> shape.methods().stream())
         .filter(method -> fits(hook, method) && descriptors.contains(method.descriptor()));

@@ -5,20 +5,23 @@ import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.reflect.EndedLoaders;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a counter that has counted nothing is reported as zero. Zero is reported only if
- * this version of the server has the counted methods, so that a missing feature does not look
- * unused.
+ * Finds out whether this version of the server has the places that a counter or a set needs. A
+ * missing feature must not look unused, and a missing {@code until} must not look like growth.
  */
-public final class CountedPlaces {
+public final class HookedPlaces {
 
   private final List<Hook> hooks;
   private final Server server;
   private final JvmClasses jvm;
+  private final Map<String, Optional<String>> judgedSets = new ConcurrentHashMap<>();
 
-  public CountedPlaces(List<Hook> hooks, Server server, JvmClasses jvm) {
+  public HookedPlaces(List<Hook> hooks, Server server, JvmClasses jvm) {
     this.hooks = hooks;
     this.server = server;
     this.jvm = jvm;
@@ -34,6 +37,26 @@ public final class CountedPlaces {
             .filter(hook -> hook.slot().equals(capture))
             .collect(Collectors.groupingBy(Hook::effect));
     return byEffect.values().stream().allMatch(this::hasOneOf);
+  }
+
+  /**
+   * Returns why a set keeps objects that its {@code until} should remove; empty if it does not.
+   * Avoids {@code computeIfAbsent}, whose lock would let a class loader that hangs block others.
+   */
+  public Optional<String> whyOnlyGrows(String set) {
+    var why = judgedSets.get(set);
+    if (why == null) {
+      var until =
+          hooks.stream()
+              .filter(hook -> hook.slot().equals(set) && hook.effect() == Hook.Effect.DROP)
+              .toList();
+      why = Optional.ofNullable(server.whyRemovalIsLost(set));
+      if (why.isEmpty() && !until.isEmpty() && !hasOneOf(until)) {
+        why = Optional.of("can never shrink, since no place of its \"until\" can be hooked");
+      }
+      judgedSets.put(set, why);
+    }
+    return why;
   }
 
   private boolean hasOneOf(List<Hook> places) {

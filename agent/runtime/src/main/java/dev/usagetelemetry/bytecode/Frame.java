@@ -1,45 +1,44 @@
-package dev.usagetelemetry.instrument;
+package dev.usagetelemetry.bytecode;
 
-import dev.usagetelemetry.bytecode.MethodCode;
 import dev.usagetelemetry.model.Hook;
+import java.util.List;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
 /**
- * Emits the instructions that push the values which a hook can capture in one method, boxed if need
- * be. If the method assigns to a parameter, a hook at its exit sees the new value.
+ * Knows which values a hook can capture in one method, and emits the instructions that push them,
+ * boxed if need be. If the method assigns to a parameter, a hook at its exit sees the new value.
  */
-final class Frame {
+public final class Frame {
 
   /**
    * The extra operand stack slots that an inserted call needs: the captured and the tested value,
    * the class and the hook's number.
    */
-  static final int EXTRA_STACK_SLOTS = 4;
+  public static final int EXTRA_STACK_SLOTS = 4;
 
   private final boolean isStatic;
   private final boolean isConstructor;
   private final Type[] arguments;
   private final Type returned;
 
-  Frame(boolean isStatic, String name, String descriptor) {
-    this.isStatic = isStatic;
+  /** What the method does to the slots that the hook reads; empty if it leaves them intact. */
+  private final List<ParameterSlot> followed;
+
+  public Frame(int access, String name, String descriptor, List<ParameterSlot> followed) {
+    this.followed = followed;
+    this.isStatic = (access & Opcodes.ACC_STATIC) != 0;
     this.isConstructor = name.equals("<init>");
     this.arguments = Type.getArgumentTypes(descriptor);
     this.returned = Type.getReturnType(descriptor);
-  }
-
-  static Frame of(MethodCode method) {
-    var name = method.name();
-    return new Frame(method.is(Opcodes.ACC_STATIC), name.name(), name.descriptor());
   }
 
   /**
    * Returns whether the arguments, return value or {@code this} that a hook uses are available at
    * its place in this method. In a static method, {@code this} counts as available and is null.
    */
-  boolean hasValuesFor(Hook hook) {
+  public boolean hasValuesFor(Hook hook) {
     var condition = hook.condition();
     return (!hook.takesValue() || hasValuesFor(hook.valueToCapture(), hook.point()))
         && (condition == null || hasValuesFor(condition.tested(), hook.point()));
@@ -56,29 +55,49 @@ final class Frame {
     return taken.argument() <= arguments.length;
   }
 
-  void push(MethodVisitor to, Hook.Taken taken) {
+  /** Returns false for {@code this} in a static method, and true for any other parameter. */
+  boolean hasSlot(int argument) {
+    return argument != Hook.Taken.THIS || !isStatic;
+  }
+
+  int slotOf(int argument) {
+    var slot = isStatic || argument == Hook.Taken.THIS ? 0 : 1;
+    for (var i = 0; i < argument - 1; i++) {
+      slot += arguments[i].getSize();
+    }
+    return slot;
+  }
+
+  Type typeOf(int argument, String owner) {
+    return argument == Hook.Taken.THIS ? Type.getObjectType(owner) : arguments[argument - 1];
+  }
+
+  public void push(MethodVisitor to, Hook.Taken taken) {
     if (taken.isReturn()) {
       to.visitInsn(returned.getSize() == 2 ? Opcodes.DUP2 : Opcodes.DUP);
       box(to, returned);
-    } else if (taken.argument() == Hook.Taken.THIS) {
-      if (isStatic) {
-        to.visitInsn(Opcodes.ACONST_NULL);
-      } else {
-        to.visitVarInsn(Opcodes.ALOAD, 0);
-      }
+    } else if (hasSlot(taken.argument())) {
+      pushParameter(to, taken.argument());
     } else {
-      var type = arguments[taken.argument() - 1];
-      to.visitVarInsn(type.getOpcode(Opcodes.ILOAD), local(taken.argument()));
-      box(to, type);
+      to.visitInsn(Opcodes.ACONST_NULL);
     }
   }
 
-  private int local(int argument) {
-    var local = isStatic ? 0 : 1;
-    for (var i = 0; i < argument - 1; i++) {
-      local += arguments[i].getSize();
+  private void pushParameter(MethodVisitor to, int argument) {
+    var type = typeOf(argument, "java/lang/Object");
+    var slot = slotOf(argument);
+    var needsNarrowing = false;
+    for (var parameter : followed) {
+      if (parameter.argument() == argument) {
+        slot = parameter.isLost() ? parameter.slotOfCopy() : slot;
+        needsNarrowing = parameter.needsNarrowing();
+      }
     }
-    return local;
+    to.visitVarInsn(type.getOpcode(Opcodes.ILOAD), slot);
+    if (needsNarrowing) {
+      to.visitInsn(type.getSort() == Type.BYTE ? Opcodes.I2B : Opcodes.I2C);
+    }
+    box(to, type);
   }
 
   private static void box(MethodVisitor to, Type type) {
