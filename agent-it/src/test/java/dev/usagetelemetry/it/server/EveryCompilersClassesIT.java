@@ -24,7 +24,7 @@ class EveryCompilersClassesIT {
     "Kotlin and ProGuard, org.jetbrains.kotlin:kotlin-compiler-embeddable:2.2.0",
     "Kotlin's coroutines, org.jetbrains.kotlinx:kotlinx-coroutines-core-jvm:1.8.0",
     "Scala, org.scala-lang:scala-library:2.13.16",
-    "Groovy, org.codenarc:CodeNarc:3.6.0-groovy-4.0",
+    "Groovy, org.codenarc:CodeNarc:3.7.0-groovy-4.0",
     "Clojure, org.clojure:clojure:1.12.3"
   })
   void whichever_compiler_has_written_it(String compiler, String artifact) throws Exception {
