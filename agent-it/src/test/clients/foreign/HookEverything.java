@@ -38,6 +38,9 @@ public class HookEverything {
 
   private static final String AGENT = "dev.usagetelemetry.";
 
+  /** A larger class would get far more hooks than profiles can have, and take most of the time. */
+  private static final int MAX_METHODS = 400;
+
   private final Method parse;
   private final Method weave;
   private final Object weaver;
@@ -74,7 +77,8 @@ public class HookEverything {
     Class<?> receiver = agent.loadClass(AGENT + "instrument.SignalReceiver");
     Class<?> type = agent.loadClass(AGENT + "instrument.Weaver");
     Constructor<?> ofWeaver = type.getDeclaredConstructor(String.class, Function.class, receiver);
-    parse = agent.loadClass(AGENT + "instrument.HookIndex").getDeclaredMethod("parse", String.class);
+    parse =
+        agent.loadClass(AGENT + "instrument.HookIndex").getDeclaredMethod("parse", String.class);
     weave = type.getDeclaredMethod("weave", byte[].class, List.class);
     Executable.setAccessible(new Executable[] {ofWeaver, parse, weave}, true);
     weaver =
@@ -85,7 +89,8 @@ public class HookEverything {
   }
 
   /** Draws classes that have code, and that the JVM accepts as they are. */
-  private static Map<String, Class<?>> sample(JarFile jar, List<URL> classPath, long seed, int size) {
+  private static Map<String, Class<?>> sample(
+      JarFile jar, List<URL> classPath, long seed, int size) {
     List<String> names =
         jar.stream()
             .map(entry -> entry.getName())
@@ -99,7 +104,8 @@ public class HookEverything {
     for (int i = 0; i < names.size() && sample.size() < size; i++) {
       try {
         Class<?> type = Class.forName(names.get(i), false, plain);
-        if (type.getClassLoader() == plain && !methodsOf(type).isEmpty()) {
+        int methods = methodsOf(type).size();
+        if (type.getClassLoader() == plain && methods > 0 && methods <= MAX_METHODS) {
           sample.put(type.getName(), type);
         }
       } catch (ClassNotFoundException | LinkageError needsAnotherJar) {
@@ -133,7 +139,12 @@ public class HookEverything {
           String test = taken < 0 ? last + "\tTEXT\tx" : "\t\t";
           String place = String.join("\t", "any", point, name, parameters, "" + taken, test);
           lines.add(
-              type.getName().replace('.', '/') + "\t" + place + "\t\tslot\t" + effect + "\tNOTHING\t\tx");
+              type.getName().replace('.', '/')
+                  + "\t"
+                  + place
+                  + "\t\tslot\t"
+                  + effect
+                  + "\tNOTHING\t\tx");
         }
       }
     }

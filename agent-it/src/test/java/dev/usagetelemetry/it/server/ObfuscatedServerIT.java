@@ -131,7 +131,8 @@ class ObfuscatedServerIT {
 
   @Test
   void a_set_that_cannot_shrink_has_no_fields_but_still_serves_an_opt_out() throws Exception {
-    var fields = "\"lanes\": { \"number\": \"server.lanes\" }, \"open\": { \"count\": \"sessions\" }";
+    var fields =
+        "\"lanes\": { \"number\": \"server.lanes\" }, \"open\": { \"count\": \"sessions\" }";
     writeProfile(SESSIONS.formatted("close"), fields, "count(sessions) > 9");
     assertThat(firstValues(classes.toString())).hasToString("{\"lanes\":3,\"open\":2}");
     assertThat(firstValues(optimized)).hasToString("{\"lanes\":3}");
@@ -154,7 +155,8 @@ class ObfuscatedServerIT {
   @Test
   void the_manuals_rules_keep_the_values_of_java() throws Exception {
     writeProfile(
-        WRITTEN + ", \"merges\": { \"on\": \"entry of com.example.Server.merge()\", \"keep\": \"count\" }",
+        WRITTEN
+            + ", \"merges\": { \"on\": \"entry of com.example.Server.merge()\", \"keep\": \"count\" }",
         """
         "written": { "number": "written" }, "merges": { "count": "merges" },
         "store": { "token": "simpleName(server.store)", "of": { "RocksStore": "Rocks" },

@@ -259,7 +259,8 @@ public class ReusedSlotsTest { // public for the classes that it weaves
     var plain = writer.toByteArray();
     var unused = verified(plain);
     var dispatcher = ReusedSlotsTest.class.getName().replace('.', '/');
-    var woven = new Weaver(dispatcher, any -> 0, new SignalReceiver() {}).weave(plain, List.of(hook));
+    var woven =
+        new Weaver(dispatcher, any -> 0, new SignalReceiver() {}).weave(plain, List.of(hook));
     return verified(woven == null ? plain : woven);
   }
 
