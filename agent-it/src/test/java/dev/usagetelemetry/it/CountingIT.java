@@ -2,6 +2,7 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Broker;
@@ -10,6 +11,7 @@ import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,42 @@ class CountingIT {
         var broker = Broker.start(slowBroker(receiver))) {
       assertThat(receiver.awaitAny().at("/hasty/count").asInt()).as(broker.console()).isEqualTo(12);
       assertThat(OurLines.complaints(broker.console())).isEmpty();
+    }
+  }
+
+  /** The class with the only existing place of "sales" is never loaded. */
+  @Test
+  void the_log_calls_only_those_captures_left_out_whose_fields_are_missing() throws Exception {
+    var source =
+        """
+        class Till {
+          public static void main(String[] arguments) throws Exception { open(); System.in.read(); }
+          static void open() {}
+        }
+        class Website { void sell() {} }
+        """;
+    var profile =
+        """
+        { "id": "till", "product": "Till",
+          "capture": {
+            "till": { "on": "exit of Till.open()", "means": "started" },
+            "sales": { "on": ["entry of Till.vend()", "entry of Website.sell()"], "keep": "count" },
+            "refunds": { "on": "entry of Till.refund()", "keep": "count" },
+            "drawer": { "on": "entry of Till.unlock()" } },
+          "message": { "usage": { "sales": { "count": "sales" }, "refunds": { "count": "refunds" },
+            "coins": { "number": ["drawer.coins", "12"] } } } }
+        """;
+    Files.writeString(directory.resolve("Till.java"), source);
+    Files.writeString(directory.resolve("till.json"), profile);
+    try (var receiver = new Receiver();
+        var till =
+            new JavaCommand(directory)
+                .program(Built.jdk().resolve("bin/java"), "Till.java")
+                .agent("profiles=till.json," + everySecond(receiver))
+                .start()) {
+      assertThat(receiver.awaitAny().path("usage")).hasToString("{\"sales\":0,\"coins\":12}");
+      till.awaitOnConsole("capture refunds (");
+      assertThat(till.console()).doesNotContain("capture sales", "capture drawer");
     }
   }
 

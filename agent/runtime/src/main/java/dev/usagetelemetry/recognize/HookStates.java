@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import dev.usagetelemetry.model.Hook;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Describes in words, for diagnostics, whether each hook of a server was placed and has fired. */
 public final class HookStates {
@@ -44,14 +45,16 @@ public final class HookStates {
    * Returns the captures (named objects or counters of the profile) for which a hook could not be
    * placed and none is in place, or that have lost a place, as a map from "capture NAME" to the
    * reason.
+   *
+   * @param isReported tests whether the message has a capture's fields all the same
    */
-  public Map<String, String> missingCaptures() {
+  public Map<String, String> missingCaptures(Predicate<Hook> isReported) {
     var missing = new TreeMap<String, String>();
     for (var hook : server.missed()) {
       var slot = hook.slot();
       if (server.captured().isIncomplete(slot)) {
         missing.put("capture " + slot, server.captured().whyUnknown(slot));
-      } else if (!server.hasPlaced(slot)) {
+      } else if (!server.hasPlaced(slot) && !isReported.test(hook)) {
         missing.put("capture " + slot, server.whyMissed(hook));
       }
     }

@@ -232,6 +232,10 @@ public final class MessageAssembler {
         && detail.ids() == Ids.PERIOD;
   }
 
+  public Profile profile() {
+    return profile;
+  }
+
   public RunningVersion version() {
     return RunningVersion.of(profile, version);
   }

@@ -1,6 +1,10 @@
 package dev.usagetelemetry.report;
 
+import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.profile.CaptureNames;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +61,23 @@ public record Report(
         absent,
         deprecated,
         lost);
+  }
+
+  /**
+   * Returns whether the message has the fields that read a hook's capture. One field is enough for
+   * a counter, which has a value as soon as this version has any of its places.
+   */
+  public boolean hasFieldsOf(Hook hook, Profile profile) {
+    var areInMessage = new HashSet<Boolean>();
+    Profile.fieldsOf(profile.message())
+        .forEach(
+            (key, field) -> {
+              if (CaptureNames.in(field.source().expressions(), profile.lets())
+                  .contains(hook.slot())) {
+                areInMessage.add(MessagePart.ofField(key, message.parts()) != null);
+              }
+            });
+    return areInMessage.contains(true) && (hook.counts() || !areInMessage.contains(false));
   }
 
   public Report alsoLeavingOut(Map<String, String> more) {

@@ -79,9 +79,11 @@ final class MessageSource {
 
   Report next() throws IOException {
     detailOfLastReport = detail();
-    return assembler()
-        .report(MessageAssembler.Occasion.MESSAGE)
-        .alsoLeavingOut(new HookStates(server).missingCaptures());
+    var current = assembler();
+    var report = current.report(MessageAssembler.Occasion.MESSAGE);
+    return report.alsoLeavingOut(
+        new HookStates(server)
+            .missingCaptures(hook -> report.hasFieldsOf(hook, current.profile())));
   }
 
   /**

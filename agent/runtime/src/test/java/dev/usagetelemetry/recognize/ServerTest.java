@@ -61,7 +61,7 @@ class ServerTest {
         server.recordPlaced(hook);
       }
     }
-    assertThat(new HookStates(server).missingCaptures()).isEmpty();
+    assertThat(new HookStates(server).missingCaptures(hook -> false)).isEmpty();
   }
 
   @Test
