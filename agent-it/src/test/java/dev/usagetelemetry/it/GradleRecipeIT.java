@@ -52,6 +52,11 @@ class GradleRecipeIT {
           .content()
           .contains("Example Ltd", "queues.count", "NightlyBackup");
 
+      project.profileAlsoCountsAt("entry of jobs.Server.execute(jobs.Task)");
+      assertThat(terminal.fail(assemble))
+          .containsPattern("error +capture.tasks: .*execute exists in no");
+
+      project.profileReads("count");
       project.serverHas("total");
       assertThat(terminal.fail(assemble)).contains("message.queues.count: resolves in no version");
     }

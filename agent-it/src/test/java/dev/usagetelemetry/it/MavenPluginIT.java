@@ -85,6 +85,11 @@ class MavenPluginIT {
           .contains("job-server.json:5: differs  message.queues.count: absent in this build");
 
       project.profileReads("pausedCount");
+      project.profileAlsoCountsAt("entry of jobs.Server.execute(jobs.Task)");
+      assertThat(terminal.fail(PACKAGE))
+          .containsPattern("error +capture.tasks: .*execute exists in no");
+
+      project.profileReads("pausedCount");
       assertThat(terminal.fail(PACKAGE)).contains("queues.count was removed");
 
       // As in a parent POM, which binds the goals for its modules.

@@ -62,4 +62,12 @@ public record VendorsProject(Path folder) {
                     .map(field -> "\"%s\": { \"count\": \"server.%1$s\" }".formatted(field))
                     .collect(Collectors.joining(", "))));
   }
+
+  /** Adds a second place to the profile's counter of tasks. */
+  public void profileAlsoCountsAt(String place) throws IOException {
+    var profile = folder.resolve("job-server.json");
+    var first = "\"entry of jobs.Server.run(jobs.Task)\"";
+    Files.writeString(
+        profile, Files.readString(profile).replace(first, "[%s, \"%s\"]".formatted(first, place)));
+  }
 }

@@ -27,10 +27,17 @@ public final class CheckMojo extends TelemetryMojo {
    */
   @Parameter private List<OlderVersion> olderVersions = List.of();
 
+  /**
+   * Also fails for a place that exists in no checked version, and for an exit that may read another
+   * variable than its argument.
+   */
+  @Parameter private boolean strict;
+
   @Override
   JarCommand command() throws MojoExecutionException {
     var check = new JarCommand(agent(), "check", profile());
     check.option("--release", "this build=" + ownClassPath());
+    check.option("--strict", strict);
     for (var older : olderVersions) {
       var name = older.artifact;
       if (name == null) {

@@ -20,9 +20,11 @@ final class CaptureCheck {
 
   private final Versions versions;
   private final CommonCauses causes;
+  private final boolean isStrict;
   private final List<Finding> findings = new ArrayList<>();
 
-  private CaptureCheck(Versions versions, CommonCauses causes) {
+  private CaptureCheck(Versions versions, CommonCauses causes, boolean isStrict) {
+    this.isStrict = isStrict;
     this.versions = versions;
     this.causes = causes;
   }
@@ -31,8 +33,9 @@ final class CaptureCheck {
    * Returns the findings about the objects that a profile's hooks capture. An object that no server
    * version has goes to {@code causes} instead, so that its fields are not reported one by one.
    */
-  static List<Finding> findings(Profile profile, Versions versions, CommonCauses causes) {
-    var check = new CaptureCheck(versions, causes);
+  static List<Finding> findings(
+      Profile profile, Versions versions, CommonCauses causes, boolean isStrict) {
+    var check = new CaptureCheck(versions, causes, isStrict);
     var bySlot = new LinkedHashMap<String, List<Hook>>();
     for (var hook : profile.hooks()) {
       if (hook.effect() == Hook.Effect.DROP) {
@@ -85,7 +88,7 @@ final class CaptureCheck {
       causes.addCapture(
           slot,
           starts ? why + "; so no server is recognized" : why,
-          starts || isOnlyEmptied(slot, profile));
+          isStrict || starts || isOnlyEmptied(slot, profile));
       return;
     }
     hooks.forEach(hook -> alternative(hook, hooks));
@@ -131,7 +134,7 @@ final class CaptureCheck {
         .flatMap(site -> site.parameters().stream())
         .filter(ParameterSlot::mayBeReused)
         .map(slot -> slot.argument() == Hook.Taken.THIS ? "this" : "argument " + slot.argument())
-        .map(value -> Finding.note(where, note.formatted(hook.describe(), value)));
+        .map(value -> Finding.of(isStrict, where, note.formatted(hook.describe(), value)));
   }
 
   private List<String> lackingAll(List<Hook> hooks) {
@@ -141,13 +144,13 @@ final class CaptureCheck {
 
   /**
    * Reports a hook whose method exists in no version of the server: as a note if an existing hook
-   * can replace it, otherwise as an error. A method that exists but cannot be hooked is reported
-   * elsewhere.
+   * can replace it and the check is not strict, otherwise as an error. A method that exists but
+   * cannot be hooked is reported elsewhere.
    */
   private void alternative(Hook hook, List<Hook> all) {
     if (isNowhere(hook) && versions.matching(resolver -> isRefused(resolver, hook)).isEmpty()) {
       var isReplaced = all.stream().anyMatch(other -> hasSameJob(hook, other) && !isNowhere(other));
-      findings.add(Finding.of(!isReplaced, "capture." + hook.slot(), nowhere(hook)));
+      findings.add(Finding.of(isStrict || !isReplaced, "capture." + hook.slot(), nowhere(hook)));
     }
   }
 

@@ -65,6 +65,13 @@ public final class CheckCommand extends Command {
       })
   private List<String> accepted = List.of();
 
+  @Option(
+      names = "--strict",
+      description =
+          "Also fails for a place that exists in no checked version, and for an exit that reads an"
+              + " overwritten argument. Not for built-in profiles.")
+  private boolean isStrict;
+
   @Option(names = "--json", description = "Prints the findings as JSON.")
   private boolean json;
 
@@ -76,7 +83,7 @@ public final class CheckCommand extends Command {
     Progress.show("Reading class files");
     var check = new ProfileCheck(read, versions);
     var known = accepted.stream().map(KnownDifference::of).toList();
-    var findings = new ArrayList<>(KnownDifference.accept(known, check.findings()));
+    var findings = new ArrayList<>(KnownDifference.accept(known, check.findings(isStrict)));
     findings.addAll(check.uncheckedNames());
     named.notes().forEach(note -> findings.add(Finding.note("capture", note)));
     findings.addAll(unknownParts(read));

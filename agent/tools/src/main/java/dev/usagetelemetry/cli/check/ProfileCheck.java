@@ -72,11 +72,16 @@ public final class ProfileCheck {
   }
 
   public List<Finding> findings() {
+    return findings(false);
+  }
+
+  /** Returns the findings; with {@code isStrict}, a doubtful or missing place is an error. */
+  List<Finding> findings(boolean isStrict) {
     if (versions.size() == 0) {
       findings.addAll(ForbiddenSteps.in(profile));
     } else {
       checked += profile.hooks().size();
-      findings.addAll(CaptureCheck.findings(profile, versions, causes));
+      findings.addAll(CaptureCheck.findings(profile, versions, causes, isStrict));
       var ofEachElement = PerElementLets.in(profile.lets());
       profile
           .lets()
