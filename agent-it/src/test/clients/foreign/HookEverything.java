@@ -58,7 +58,7 @@ public class HookEverything {
       for (String effect : Arrays.asList("KEEP_LATEST", "COUNT")) {
         Loader loader = new Loader(classPath);
         for (Class<?> type : sample.values()) {
-          byte[] woven = program.weave(classFile(jar, type.getName()), type, effect);
+          byte[] woven = program.weave(loader.classFile(type.getName()), type, effect);
           loader.woven.put(type.getName(), woven);
         }
         for (String name : sample.keySet()) {
@@ -158,17 +158,7 @@ public class HookEverything {
     }
   }
 
-  private static byte[] classFile(JarFile jar, String name) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (InputStream in = jar.getInputStream(jar.getEntry(name.replace('.', '/') + ".class"))) {
-      byte[] buffer = new byte[8192];
-      for (int length; (length = in.read(buffer)) >= 0; ) {
-        bytes.write(buffer, 0, length);
-      }
-    }
-    return bytes.toByteArray();
-  }
-
+  /** Defines each class without its signers, since a package cannot be signed in part. */
   private static final class Loader extends URLClassLoader {
     final Map<String, byte[]> woven = new HashMap<>();
 
@@ -178,8 +168,25 @@ public class HookEverything {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-      byte[] bytes = woven.get(name);
-      return bytes == null ? super.findClass(name) : defineClass(name, bytes, 0, bytes.length);
+      byte[] bytes = woven.get(name) == null ? classFile(name) : woven.get(name);
+      return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    byte[] classFile(String name) throws ClassNotFoundException {
+      URL file = findResource(name.replace('.', '/') + ".class");
+      if (file == null) {
+        throw new ClassNotFoundException(name);
+      }
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      try (InputStream in = file.openStream()) {
+        byte[] buffer = new byte[8192];
+        for (int length; (length = in.read(buffer)) >= 0; ) {
+          bytes.write(buffer, 0, length);
+        }
+      } catch (IOException unreadable) {
+        throw new ClassNotFoundException(name, unreadable);
+      }
+      return bytes.toByteArray();
     }
 
     String verdict(String name) throws ClassNotFoundException {
