@@ -124,7 +124,9 @@ class ShortProfileIT {
   @ValueSource(strings = {"usage", "shop", "spring-boot"})
   void an_opt_out_in_the_configuration_of_the_framework_counts(String name) throws Exception {
     brand(profileOfTheManual());
-    try (var shop = branded(SHOP, false).argument("--" + name + ".telemetry.optout=true").start()) {
+    // The agent reads this argument only through Spring Boot's configuration.
+    var json = "--spring.application.json={\"%s.telemetry.optout\":true}".formatted(name);
+    try (var shop = branded(SHOP, false).argument(json).start()) {
       shop.awaitOnConsole("not sent, since you have opted out");
       assertThat(vendor.bodies()).isEmpty();
     }

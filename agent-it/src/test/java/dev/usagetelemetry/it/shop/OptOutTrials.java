@@ -39,9 +39,8 @@ public final class OptOutTrials {
   private static final List<String> OLD_SPRING_BOOT =
       List.of("1.5.22.RELEASE", "2.3.12.RELEASE", "2.7.18", "3.5.9");
 
-  private static final Pattern CONFIRMED =
-      Pattern.compile(
-          "You have opted out by setting (\\S+) in the application's configuration: nothing is sent");
+  private static final String IN_CONFIGURATION = "(\\S+) in the application's configuration";
+  private static final String IN_ARGUMENTS = "the program's argument (\\S+)";
 
   private final long seed = Long.getLong("it.seed", 1);
   private final Random random = new Random(seed);
@@ -140,7 +139,10 @@ public final class OptOutTrials {
       assertThat(receiver.bodies()).isEmpty();
       var console = process.console();
       assertThat(console).contains("Usage telemetry, not sent, since you have opted out");
-      assertThat(CONFIRMED.matcher(console).results().map(found -> letters(found.group(1))))
+      var source = setup.arguments.isEmpty() ? IN_CONFIGURATION : IN_ARGUMENTS;
+      var confirmed =
+          Pattern.compile("You have opted out by setting " + source + ": nothing is sent");
+      assertThat(confirmed.matcher(console).results().map(found -> letters(found.group(1))))
           .as(console)
           .containsOnly(letters(no.name()));
     }

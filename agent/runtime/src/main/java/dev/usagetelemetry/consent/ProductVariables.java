@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A product has one for each of its names, so renaming it does not cancel an opt-out. Other
  * spellings ({@code do_not_track}) and guessed names ({@link SwitchName}) opt out too, also as
- * system properties and in an application's configuration, since the operator would not notice that
- * they have no effect.
+ * system properties, among the program's arguments and in an application's configuration, since the
+ * operator would not notice that they have no effect.
  *
  * <p>Uses no streams or lambdas, since every server start runs this.
  */
@@ -120,8 +120,8 @@ public final class ProductVariables {
   }
 
   /**
-   * Reads these variables from the environment and the system properties of a process. An
-   * unreadable source counts as an opt-out.
+   * Reads these variables from the environment, the system properties and the arguments of a
+   * process. An unreadable source counts as an opt-out.
    */
   List<Statement> in(ProcessValues process) {
     var statements = new ArrayList<Statement>(0);
@@ -132,6 +132,7 @@ public final class ProductVariables {
     }
     try {
       addProperties(process, statements);
+      addArguments(process, statements);
     } catch (RuntimeException unreadable) {
       // This opt-out is temporary: the system properties may be readable again for the next
       // message.
@@ -167,6 +168,24 @@ public final class ProductVariables {
         for (var replaced : LateStatements.replacedValuesOf(name, process)) {
           to.add(statement(name, replaced, origin));
         }
+      }
+    }
+  }
+
+  /**
+   * Reads the words after the jar or the main class, which the JVM does not turn into properties:
+   * {@code NAME=VALUE}, {@code -DNAME[=VALUE]} and {@code --NAME[=VALUE]}. An origin gets only the
+   * name, since arguments hold passwords.
+   */
+  private void addArguments(ProcessValues process, List<Statement> to) {
+    var command = process.property("sun.java.command");
+    for (var word : command == null ? new String[0] : command.split(" ", -1)) {
+      var isOption = word.startsWith("-D") || word.startsWith("--");
+      var parts = word.substring(isOption ? 2 : 0).split("=", 2);
+      var hasValue = parts.length > 1;
+      if ((isOption || hasValue) && hasName(parts[0])) {
+        var origin = Origin.named(Origin.Kind.PROGRAM_ARGUMENT, parts[0]);
+        to.add(statement(parts[0], hasValue ? parts[1] : "", origin));
       }
     }
   }

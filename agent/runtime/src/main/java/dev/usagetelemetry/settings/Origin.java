@@ -30,6 +30,10 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
     /** A system property that is spelled like an environment variable that opts out or in. */
     PROPERTY("the system property"),
     /**
+     * A word after the jar or the main class that is spelled like a variable that opts out or in.
+     */
+    PROGRAM_ARGUMENT("the program's argument"),
+    /**
      * The bits in Linux's {@code coredump_filter} with which the commands {@code preview} and
      * {@code verify} opt out the processes that they start.
      */
@@ -80,6 +84,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
   boolean namesTheSetting() {
     return kind == Kind.VARIABLE
         || kind == Kind.PROPERTY
+        || kind == Kind.PROGRAM_ARGUMENT
         || kind == Kind.PREVIEW_MARK
         || kind == Kind.COMMAND
         || kind == Kind.LATE_SETTING
