@@ -1,6 +1,5 @@
 package dev.usagetelemetry.wiring;
 
-import dev.usagetelemetry.capture.LiveCopies;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.framework.Configurations;
 import dev.usagetelemetry.framework.UnreadApplications;
@@ -47,9 +46,9 @@ final class Switches {
   /**
    * By product, whether its telemetry switch has ever been read. False means that all attempts so
    * far have failed, at least one of them while the product ran, or that the switch has since moved
-   * to an object that the agent does not have.
+   * to an object that the agent does not have, or to a war in which it is unreadable.
    */
-  private final Map<String, Boolean> wasSwitchRead = new HashMap<>();
+  private final Map<String, Boolean> wasSwitchRead = new ConcurrentHashMap<>();
 
   /**
    * The products whose switch has opted out. The reader threads fill this set, since an opt-out
@@ -90,8 +89,7 @@ final class Switches {
 
   private boolean switchOf(Server server) {
     var profile = profileOf(server);
-    var readers = new ServerReaders(context, server);
-    var readings = readers.readings(profile, false).withCurrentFiles();
+    var readings = new ServerReaders(context, server).readings(profile, false).withCurrentFiles();
     var condition = profile.optOut();
     var isInDoubt = readings.havePassedOverAnObject(condition);
     if (isInDoubt) {
@@ -101,7 +99,7 @@ final class Switches {
     }
     Callable<Boolean> reading =
         () -> {
-          if (holdsInAnyCopy(condition, readings, readers.copies()) || readings.holds(condition)) {
+          if (holdsAnywhere(condition, server, readings)) {
             optedOut.add(profile.id());
           }
           return optedOut.contains(profile.id());
@@ -118,22 +116,32 @@ final class Switches {
     return false;
   }
 
-  /** Returns whether one of several wars has opted out, since a message describes them all. */
-  private static boolean holdsInAnyCopy(
-      List<Expr> condition, Readings readings, LiveCopies copies) {
-    for (var view : copies.ofProduct()) {
-      var copy = readings.ofCopy(view);
+  /**
+   * Returns whether the switch opts out in the JVM's captures or in any war that counts, since a
+   * message describes all wars.
+   *
+   * @throws ReadingFailed if it opts out nowhere, and cannot be read in one of these places
+   */
+  private boolean holdsAnywhere(List<Expr> condition, Server server, Readings ofJvm) {
+    ReadingFailed unknown = null;
+    for (var view : new ServerReaders(context, server).copies().ofProduct()) {
+      // The copies of a product that never starts, such as an embedded Ignite, borrow no sets.
+      var copy = ofJvm.ofCopy(server.hasEverStarted() ? view : view.withAllSets());
       try {
-        if (copy != readings
-            && view.hostClass() != null
-            && Boolean.TRUE.equals(copy.first(condition, null))) {
+        if (copy != ofJvm && view.hostClass() != null && copy.holds(condition)) {
           return true;
         }
       } catch (ReadingFailed unreadable) {
-        // A failed war may never have had a switch. The JVM's captures decide what is in doubt.
+        unknown = unreadable;
+        // Forget earlier readings, or the messages would resume as soon as another war stops.
+        wasSwitchRead.put(server.profile(), false);
       }
     }
-    return false;
+    var holds = ofJvm.holds(condition);
+    if (!holds && unknown != null) {
+      throw unknown;
+    }
+    return holds;
   }
 
   private Server serverOf(String product) {
