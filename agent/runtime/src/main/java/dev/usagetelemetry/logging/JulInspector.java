@@ -163,9 +163,14 @@ final class JulInspector {
   private static boolean flush(Handler handler) throws ReflectiveOperationException {
     handler.flush();
     var errors = handler.getErrorManager();
-    return errors.getClass() == ErrorManager.class
-        ? Boolean.FALSE.equals(Reflected.field(errors, "reported"))
-        : Reflected.fieldOrNull(errors, "called") instanceof AtomicBoolean called && !called.get();
+    if (errors.getClass() == ErrorManager.class) {
+      return Boolean.FALSE.equals(Reflected.field(errors, "reported"));
+    }
+    // JBoss LogManager 2 sets a flag at the first failure, and LogManager 3 clears a delegate.
+    return Reflected.fieldOrNull(errors, "called") instanceof AtomicBoolean called
+        ? !called.get()
+        : KnownCode.isA(errors, "org.jboss.logmanager.errormanager.OnlyOnceErrorManager")
+            && Reflected.fieldOrNull(errors, "delegate") != null;
   }
 
   /**

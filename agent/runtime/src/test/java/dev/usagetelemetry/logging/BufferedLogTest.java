@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A text counts as shown only if it is in the file while the real framework still runs. */
 class BufferedLogTest {
@@ -138,11 +139,25 @@ class BufferedLogTest {
     }
   }
 
-  @Test
-  void a_handler_of_jboss_is_flushed() throws Exception {
-    try (var handlers = new LoggingFramework("handlers", folder)) {
+  @ParameterizedTest
+  @ValueSource(strings = {"handlers", "logmanager3"})
+  void a_handler_of_jboss_is_flushed(String jars) throws Exception {
+    try (var handlers = new LoggingFramework(jars, folder)) {
       assertThat(write(bufferOfJboss(handlers))).isEqualTo(Reach.LOG);
       assertThat(file()).content().containsOnlyOnce(TEXT);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"handlers", "logmanager3"})
+  void a_flush_that_fails_silently_in_jboss_shows_nothing(String jars) throws Exception {
+    try (var handlers = new LoggingFramework(jars, folder);
+        var failing = failingFile()) {
+      var handler = bufferOfJboss(handlers);
+      Reflected.call(handler, "setOutputStream", failing);
+
+      assertThat(write(handler).isShown()).isFalse();
+      closeHandlers();
     }
   }
 

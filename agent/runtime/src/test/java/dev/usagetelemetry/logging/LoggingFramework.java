@@ -45,6 +45,8 @@ final class LoggingFramework implements AutoCloseable {
           "log4j-1.2-api log4j-api log4j-core",
           "handlers",
           "jboss-logmanager wildfly-common tomcat-juli",
+          "logmanager3",
+          "jboss-logmanager-3 smallrye-common-constraint smallrye-common-net smallrye-common-os",
           "jboss",
           "jboss-logging");
 
