@@ -30,6 +30,11 @@ class ScheduleTest {
   }
 
   @Test
+  void by_default_the_first_message_comes_after_an_hour_and_then_one_every_24_hours() {
+    assertThat(new Schedule(Schedule.FIRST, Schedule.INTERVAL, Duration.ZERO)).isEqualTo(DAILY);
+  }
+
+  @Test
   void shifts_all_messages_except_the_first() {
     var shifted = new Schedule(Duration.ofHours(1), Duration.ofHours(24), Duration.ofHours(30));
 
