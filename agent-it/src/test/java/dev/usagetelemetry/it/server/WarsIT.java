@@ -12,6 +12,7 @@ import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Ports;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.File;
 import java.io.IOException;
@@ -54,6 +55,11 @@ class WarsIT {
     var api = Artifacts.classPath("servlet-api", "jakarta.servlet:jakarta.servlet-api:6.0.0");
     ClientSources.compile(
         Built.jdk(), api + File.pathSeparator + pool(1) + "/*", "wars/Store.java", classes);
+    ClientSources.compile(
+        Built.jdk(),
+        api + File.pathSeparator + h2("2.4.240") + "/*",
+        "wars/Database.java",
+        classes);
   }
 
   @Test
@@ -112,6 +118,27 @@ class WarsIT {
     receiver.awaitNext(FIRST);
     receiver.awaitNext("{components: {hikaricp: '5.1.0', hikaricpCopy2: '0.0.0'}}");
     assertThat(process.console()).doesNotContain("Illegal access");
+  }
+
+  @Test
+  void the_server_of_a_removed_war_is_listed_only_if_the_war_has_left_it_running()
+      throws Exception {
+    var tomcat = tomcat();
+    start(tomcat, tomcat::deploy, "");
+    tomcat.deploy("tidy", database("2.0.206", ""));
+    receiver.awaitNext("{components: {h2: '2.0.206'}}");
+    tomcat.deploy("leaky", database("2.4.240", "leaks"));
+    receiver.awaitNext("{components: {h2: '2.0.206', h2Copy2: '2.4.240'}}");
+
+    tomcat.undeploy("tidy");
+    await("2.0.206stopped");
+    receiver.awaitNext(
+        message ->
+            message.at("/components/h2").asString("").equals("2.4.240")
+                && !message.at("/components").has("h2Copy2"));
+
+    tomcat.undeploy("leaky");
+    receiver.awaitNext("{components: {h2: '0.0.0'}}");
   }
 
   @Test
@@ -201,6 +228,19 @@ class WarsIT {
             "WEB-INF/classes/store.properties",
             "version=%1$s.0.0\nworkers=%1$s0\nmarks=%2$s/%1$s\n%3$s"
                 .formatted(release, directory, flag));
+  }
+
+  private WebArchive database(String version, String flag) throws IOException {
+    return WebArchive.withListener("store.Database")
+        .with("WEB-INF/classes", classes)
+        .with("WEB-INF/lib", h2(version))
+        .with(
+            "WEB-INF/classes/database.properties",
+            "port=%s\nmarks=%s/%s\n%s".formatted(Ports.free(1).get(0), directory, version, flag));
+  }
+
+  private static Path h2(String version) throws IOException {
+    return Artifacts.folder("h2-of-a-war-" + version, "com.h2database:h2:" + version);
   }
 
   private static Path pool(int release) throws IOException {

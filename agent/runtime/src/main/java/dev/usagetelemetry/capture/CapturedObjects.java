@@ -115,6 +115,19 @@ public final class CapturedObjects {
     copy.keep(hook, woven, object, capture);
   }
 
+  /**
+   * Records the stop of an older war's server, which the JVM's capture has replaced with that of a
+   * newer war. The run goes on, since it follows the newer server.
+   */
+  public void stopCopyThatHolds(String slot, Object server) {
+    for (var copy : copies.loaded()) {
+      var capture = copy.captures.get(slot);
+      if (capture != null && capture.isKept(server)) {
+        copy.stop(server);
+      }
+    }
+  }
+
   /** Returns whether this view lacks a capture because only copies that have ended had it. */
   public boolean hasEnded(String slot) {
     return ofJvm.captures.containsKey(slot) && !captures.containsKey(slot);

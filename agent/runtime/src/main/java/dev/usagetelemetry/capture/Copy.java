@@ -36,7 +36,7 @@ final class Copy {
   /** Records what a hook says about this copy's server. */
   void signal(Hook hook, Class<?> woven, @Nullable Object object) {
     if (hook.meaning() == Meaning.STOPPING) {
-      hasStopped = queue.successorAtStopOf(object) == null;
+      stop(object);
     } else if (hook.meaning() == Meaning.STARTED) {
       host.recordHook(woven, Meaning.STARTED);
       starts.add(hook.slot());
@@ -44,6 +44,11 @@ final class Copy {
     } else if (hasStopped && hook.meaning() == Meaning.PRESENT) {
       hasStopped = false;
     }
+  }
+
+  /** Records that a server stops. The copy runs on if another of its servers takes over. */
+  void stop(@Nullable Object server) {
+    hasStopped = queue.successorAtStopOf(server) == null;
   }
 
   /** Stores an object that the JVM's capture of the same name has just been given. */

@@ -55,9 +55,14 @@ public final class LiveCopies {
     return all.copies.hasRepeatedClass() && live.stream().anyMatch(Copy::hasStarted);
   }
 
-  /** Returns whether a copy has ended, but has left a server open, such as a listening channel. */
-  public boolean hasAbandonedServer() {
-    return ended.stream().anyMatch(this::hasOpenServer);
+  /**
+   * Returns whether a copy has ended, but has left a server open, such as a listening channel.
+   *
+   * @param signalsStop whether a {@code stopping} hook is in place. Without such a hook, only a set
+   *     can show that a server is still open.
+   */
+  public boolean hasAbandonedServer(boolean signalsStop) {
+    return ended.stream().anyMatch(copy -> hasOpenServer(copy, signalsStop));
   }
 
   /** Returns the loader of a copy that counts, or else the system loader. */
@@ -149,16 +154,25 @@ public final class LiveCopies {
                     copy.captures.get(slot) instanceof SetCapture set && set.objects.wasEmptied());
   }
 
-  /** Returns whether a server of a copy is still in the JVM's set, and not known to be closed. */
-  private boolean hasOpenServer(Copy copy) {
+  /** Returns whether a copy has started a server that is not known to be closed or stopped. */
+  private boolean hasOpenServer(Copy copy, boolean signalsStop) {
     for (var slot : copy.starts) {
-      if (copy.captures.get(slot) instanceof SetCapture set
-          && set.objects.liveElements().stream()
-              .anyMatch(server -> all.holds(slot, server) && mayBeOpen(server))) {
+      var isOpen =
+          copy.captures.get(slot) instanceof SetCapture set
+              ? set.objects.liveElements().stream()
+                  .anyMatch(server -> all.holds(slot, server) && mayBeOpen(server))
+              : signalsStop && !mayHaveStopped(copy);
+      if (isOpen) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Returns whether a copy has signaled a stop, or a class that it shares with other wars has. */
+  private boolean mayHaveStopped(Copy copy) {
+    return copy.hasStopped
+        || live.stream().anyMatch(shared -> shared.hasStopped && isSharedWith(shared, copy));
   }
 
   /**

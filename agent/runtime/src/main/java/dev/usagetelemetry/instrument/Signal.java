@@ -54,6 +54,8 @@ final class Signal {
         pass(host, captured);
       } else if (hook.meaning() == Hook.Meaning.STARTED && condition.kind() == Kind.CAPTURED) {
         receiver.declinedStart(hook, host, captured);
+      } else if (hook.meaning() == Hook.Meaning.STOPPING && condition.kind() == Kind.CAPTURED) {
+        receiver.declinedStop(hook, condition.operand(), value);
       }
     } catch (Throwable ours) {
       receiver.recordError("condition", ours);

@@ -40,6 +40,9 @@ public interface SignalReceiver {
     return false;
   }
 
+  /** Reports a stopping hook that has not fired, since {@code slot} lacks the tested object. */
+  default void declinedStop(Hook hook, String slot, @Nullable Object tested) {}
+
   /**
    * Returns the value at the end of a chain of fields; null if a field is null, missing or
    * unreadable.

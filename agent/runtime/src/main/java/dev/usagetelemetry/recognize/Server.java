@@ -391,6 +391,11 @@ public final class Server {
     return run.isRunning();
   }
 
+  /** Returns whether a hook is in place that would signal the server's stop. */
+  public boolean signalsStop() {
+    return placed.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STOPPING);
+  }
+
   boolean startedBefore(Server other) {
     return hasEverStarted()
         && (!other.hasEverStarted() || run.startedAt() - other.run.startedAt() < 0);

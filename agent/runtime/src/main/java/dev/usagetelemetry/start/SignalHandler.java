@@ -159,6 +159,13 @@ final class SignalHandler implements SignalReceiver {
   }
 
   @Override
+  public void declinedStop(Hook hook, String slot, @Nullable Object tested) {
+    if (tested != null) {
+      server(hook).captured().stopCopyThatHolds(slot, tested);
+    }
+  }
+
+  @Override
   public void answer(String question) {
     new Answers(context, telemetry, retention).writeAnswerTo(question);
   }

@@ -124,7 +124,7 @@ final class ServerReaders {
       var readers = new ServerReaders(context, other);
       var copies = readers.copies();
       var running = readers.running(copies);
-      var isAbandoned = copies.hasAbandonedServer();
+      var isAbandoned = copies.hasAbandonedServer(other.signalsStop());
       if (other != server && (other.isRunning() || !running.isEmpty() || isAbandoned)) {
         try {
           var profile = context.profiles().get(other.profile());

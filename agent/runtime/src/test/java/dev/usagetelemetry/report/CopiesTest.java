@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import net.bytebuddy.ByteBuddy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,32 @@ class CopiesTest {
       return clock.incrementAndGet();
     }
   }
+
+  /** Has the state by which the agent sees that Tomcat has ended a war's loader. */
+  public static class WarLoader extends CopyingLoader {
+    public enum State {
+      STARTED,
+      DESTROYED
+    }
+
+    private State state = State.STARTED;
+
+    public WarLoader(ClassLoader parent) {
+      super(parent);
+    }
+
+    public State getState() {
+      return state;
+    }
+  }
+
+  private static final Class<? extends WarLoader> TOMCAT_LOADER =
+      new ByteBuddy()
+          .subclass(WarLoader.class)
+          .name("org.apache.catalina.loader.WebappClassLoaderBase")
+          .make()
+          .load(CopiesTest.class.getClassLoader())
+          .getLoaded();
 
   private final CapturedObjects captured = new CapturedObjects();
   private final Map<Integer, Class<?>> wars = new HashMap<>();
@@ -155,11 +182,37 @@ class CopiesTest {
   @Test
   void a_server_of_an_ended_copy_is_abandoned_until_it_closes() throws Exception {
     after("bind1 bind2 stop2");
-    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer()).isTrue();
+    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(true)).isTrue();
 
     after("close2");
 
-    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer()).isFalse();
+    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(true)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      # events,                            has a stopping hook, is abandoned
+      start1,                              true,  false
+      start1 remove1,                      true,  true
+      start1 remove1,                      false, false
+      start1 stop1 remove1,                true,  false
+      start1 remove1 start2 stop2,         true,  true
+      start1 remove1 start2 stop1,         true,  false
+      build1 remove1 start2,               true,  false
+      # The hook's condition knows only the newer war's server.
+      start1 start2 decline1 remove1,      true,  false
+      start1 start2 decline2 remove1,      true,  true
+      # A shared class signals the stop of a war.
+      start1 end1 remove1,                 true,  false
+      """)
+  void a_single_server_of_a_removed_war_is_abandoned_until_it_stops(
+      String events, boolean signalsStop, boolean isAbandoned) throws Exception {
+    after(events);
+
+    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(signalsStop))
+        .isEqualTo(isAbandoned);
   }
 
   @Test
@@ -184,7 +237,9 @@ class CopiesTest {
 
   private void apply(String event, int war) throws Exception {
     if (!wars.containsKey(war)) {
-      wars.put(war, new CopyingLoader(parent).copy(Part.class));
+      wars.put(
+          war,
+          TOMCAT_LOADER.getConstructor(ClassLoader.class).newInstance(parent).copy(Part.class));
     }
     switch (event) {
       case "start", "bind" -> {
@@ -200,6 +255,9 @@ class CopiesTest {
       case "shared" -> captured.keep(hook("build"), getClass(), create(war));
       case "module" -> captured.keep(hook("build"), getClass(), ofModule);
       case "end" -> captured.keep(hook("stop"), getClass(), null);
+      case "decline" -> captured.stopCopyThatHolds("start", servers.get(war));
+      case "remove" ->
+          ((WarLoader) wars.get(war).getClassLoader()).state = WarLoader.State.DESTROYED;
       case "drop" -> {
         objects.remove(servers.get(war));
         collect(new WeakReference<>(servers.remove(war)));
