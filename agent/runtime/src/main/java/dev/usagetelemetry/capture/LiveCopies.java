@@ -58,7 +58,7 @@ public final class LiveCopies {
   /**
    * Returns whether a copy has ended, but has left a server open, such as a listening channel.
    *
-   * @param signalsStop whether a {@code stopping} hook would fire. Without such a hook, only a set
+   * @param signalsStop whether a {@code stopping} hook is in place. Without such a hook, only a set
    *     can show that a server is still open.
    */
   public boolean hasAbandonedServer(boolean signalsStop) {

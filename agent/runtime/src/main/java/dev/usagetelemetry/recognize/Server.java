@@ -391,14 +391,9 @@ public final class Server {
     return run.isRunning();
   }
 
-  /**
-   * Returns whether one of the profile's hooks would signal the server's stop. Its class need not
-   * be loaded, since a server that nobody stops may never load it.
-   */
-  public boolean signalsStop(List<Hook> ofProfile) {
-    return ofProfile.stream()
-        .filter(hook -> hook.meaning() == Hook.Meaning.STOPPING)
-        .anyMatch(hook -> placed.contains(hook) || !missed.contains(hook));
+  /** Returns whether a hook is in place that would signal the server's stop. */
+  public boolean signalsStop() {
+    return placed.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STOPPING);
   }
 
   boolean startedBefore(Server other) {

@@ -124,14 +124,11 @@ final class ServerReaders {
       var readers = new ServerReaders(context, other);
       var copies = readers.copies();
       var running = readers.running(copies);
-      var runs = other.isRunning() || !running.isEmpty();
-      // Read the profile only of a product that may still serve.
-      if (other != server && (runs || copies.hasAbandonedServer(true))) {
+      var isAbandoned = copies.hasAbandonedServer(other.signalsStop());
+      if (other != server && (other.isRunning() || !running.isEmpty() || isAbandoned)) {
         try {
           var profile = context.profiles().get(other.profile());
-          var isAbandoned = copies.hasAbandonedServer(other.signalsStop(profile.hooks()));
-          if ((runs || isAbandoned)
-              && isNeeded(profile, occasion)
+          if (isNeeded(profile, occasion)
               && !context
                   .consent()
                   .excludes(profile.header(), context.profiles().header(server.profile()))) {

@@ -65,22 +65,6 @@ class ServerTest {
   }
 
   @Test
-  void expects_a_stop_until_it_finds_that_the_stop_method_is_missing() {
-    var hooks =
-        hooks(
-            """
-            "server": { "on": "exit of a.B.start()", "means": "started" },
-            "stop": { "on": "entry of a.Shutdown.run()", "means": "stopping" }
-            """);
-    server.recordPlaced(hooks.get(0));
-    assertThat(server.signalsStop(hooks)).as("before its class is loaded").isTrue();
-    assertThat(server.signalsStop(hooks.subList(0, 1))).isFalse();
-
-    server.recordUnavailable(hooks.get(1));
-    assertThat(server.signalsStop(hooks)).isFalse();
-  }
-
-  @Test
   void cannot_detect_a_start_if_the_start_method_is_missing() {
     var hooks =
         hooks(
