@@ -123,7 +123,7 @@ public final class CapturedObjects {
     for (var copy : copies.loaded()) {
       var capture = copy.captures.get(slot);
       if (capture != null && capture.isKept(server)) {
-        copy.stop(server);
+        copy.stopLatest(server);
       }
     }
   }

@@ -26,6 +26,12 @@ final class Copy {
   /** Whether a hook of this copy has signaled a stop, and none a start since. */
   volatile boolean hasStopped;
 
+  /** Whether the server that this copy started last has stopped, whatever its other servers do. */
+  volatile boolean hasLatestStopped;
+
+  /** Whether this copy has started a server while another of its servers ran. */
+  private volatile boolean hasSeveralServers;
+
   Copy(@Nullable ClassLoader loader, HostClass host, ServerRun run) {
     this.loader = new WeakReference<>(loader);
     this.host = host;
@@ -36,19 +42,29 @@ final class Copy {
   /** Records what a hook says about this copy's server. */
   void signal(Hook hook, Class<?> woven, @Nullable Object object) {
     if (hook.meaning() == Meaning.STOPPING) {
-      stop(object);
+      hasStopped = queue.successorAtStopOf(object) == null;
     } else if (hook.meaning() == Meaning.STARTED) {
       host.recordHook(woven, Meaning.STARTED);
       starts.add(hook.slot());
+      var capture = captures.get(hook.slot());
+      hasSeveralServers = !hasStopped && (hasSeveralServers || isAnother(capture, object));
+      hasLatestStopped = false;
       hasStopped = false;
     } else if (hasStopped && hook.meaning() == Meaning.PRESENT) {
       hasStopped = false;
     }
   }
 
-  /** Records that a server stops. The copy runs on if another of its servers takes over. */
-  void stop(@Nullable Object server) {
-    hasStopped = queue.successorAtStopOf(server) == null;
+  private static boolean isAnother(@Nullable Capture capture, @Nullable Object server) {
+    return capture != null && capture.peek() != null && capture.peek() != server;
+  }
+
+  /** Records a stop that the hook's condition has rejected. The copy counts on if it may serve. */
+  void stopLatest(Object server) {
+    hasLatestStopped = true;
+    if (!hasSeveralServers) {
+      hasStopped = queue.successorAtStopOf(server) == null;
+    }
   }
 
   /** Stores an object that the JVM's capture of the same name has just been given. */

@@ -172,6 +172,7 @@ public final class LiveCopies {
   /** Returns whether a copy has signaled a stop, or a class that it shares with other wars has. */
   private boolean mayHaveStopped(Copy copy) {
     return copy.hasStopped
+        || copy.hasLatestStopped
         || live.stream().anyMatch(shared -> shared.hasStopped && isSharedWith(shared, copy));
   }
 

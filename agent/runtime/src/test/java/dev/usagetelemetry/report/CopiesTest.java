@@ -147,6 +147,7 @@ class CopiesTest {
       # One capture fires in two modules of one server.
       module3 build1 start1,                      1
       use2 module3 build1 start1,                 1
+      start1 start1 start2 decline1 remove1, true, false
       # A shared class signals the stop of a war.
       module3 start1 end1 start2,                 3
       # A restart reaches the capture of each copy.
@@ -213,6 +214,19 @@ class CopiesTest {
 
     assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(signalsStop))
         .isEqualTo(isAbandoned);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "start1 start2 decline1, 1",
+    "start1 stop1 start1 start2 decline1, 1",
+    "start1 start1 start2 decline1, 2"
+  })
+  void an_older_war_that_stops_a_server_counts_on_only_if_it_has_another(String events, int copies)
+      throws Exception {
+    after(events);
+
+    assertThat(new LiveCopies(captured, NO_CLASSES).ofComponent()).hasSize(copies);
   }
 
   @Test
