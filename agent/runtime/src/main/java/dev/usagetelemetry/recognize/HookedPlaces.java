@@ -46,24 +46,45 @@ public final class HookedPlaces {
   public Optional<String> whyOnlyGrows(String set) {
     var why = judgedSets.get(set);
     if (why == null) {
-      var until =
-          hooks.stream()
-              .filter(hook -> hook.slot().equals(set) && hook.effect() == Hook.Effect.DROP)
-              .toList();
       why = Optional.ofNullable(server.whyRemovalIsLost(set));
-      if (why.isEmpty() && !until.isEmpty() && !hasOneOf(until)) {
-        why = Optional.of("can never shrink, since no place of its \"until\" can be hooked");
+      if (why.isEmpty() && lacksUntil(set)) {
+        why = Optional.of("can never shrink, since no place of its \"until\" was found");
       }
       judgedSets.put(set, why);
     }
     return why;
   }
 
+  private boolean lacksUntil(String set) {
+    var until = placesOf(set, Hook.Effect.DROP);
+    if (until.isEmpty() || until.stream().anyMatch(server::hasPlaced)) {
+      return false;
+    } else if (server.missed().containsAll(until)) {
+      return true;
+    }
+    try {
+      // A loader that hides the class files of the set's other places says nothing about these.
+      return !areInClassFiles(until) && areInClassFiles(placesOf(set, Hook.Effect.KEEP_ALL));
+    } catch (RuntimeException encrypted) {
+      return false;
+    }
+  }
+
+  private List<Hook> placesOf(String capture, Hook.Effect effect) {
+    return hooks.stream()
+        .filter(hook -> hook.slot().equals(capture) && hook.effect() == effect)
+        .toList();
+  }
+
   private boolean hasOneOf(List<Hook> places) {
+    return places.stream().anyMatch(server::hasPlaced) || areInClassFiles(places);
+  }
+
+  /** Returns whether a class file can be found that would take one of these hooks. */
+  private boolean areInClassFiles(List<Hook> places) {
     var loader = server.captured().loader();
-    if (places.stream().anyMatch(server::hasPlaced)
-        || (!EndedLoaders.includes(loader)
-            && places.stream().anyMatch(hook -> HookSite.exists(hook, loader)))) {
+    if (!EndedLoaders.includes(loader)
+        && places.stream().anyMatch(hook -> HookSite.exists(hook, loader))) {
       return true;
     }
     var hooked = hooks.stream().map(Hook::className).collect(Collectors.toSet());

@@ -34,8 +34,11 @@ public final class Server {
 
   private final List<Hook> fired = new CopyOnWriteArrayList<>();
 
-  /** Why a hook was not placed although its method exists. */
-  private final Map<Hook, String> refusals = new ConcurrentHashMap<>(0);
+  /**
+   * Why a hook was not placed although its method exists, by the name under which the hook
+   * captures.
+   */
+  private final Map<String, String> refusals = new ConcurrentHashMap<>(0);
 
   /** Why a set misses some removals, by the set's name. */
   private final Map<String, String> lostRemovals = new ConcurrentHashMap<>(0);
@@ -106,7 +109,7 @@ public final class Server {
   }
 
   public void recordRefusal(Hook hook, String why) {
-    refusals.put(hook, why);
+    refusals.put(hook.slot(), why);
   }
 
   /**
@@ -137,7 +140,7 @@ public final class Server {
   }
 
   String whyMissed(Hook hook) {
-    return refusals.getOrDefault(hook, "this version does not have it");
+    return refusals.getOrDefault(hook.slot(), "this version does not have it");
   }
 
   private static void add(Hook hook, List<Hook> to) {
@@ -151,11 +154,11 @@ public final class Server {
    * such hook is in place.
    */
   public boolean cannotDetectStart() {
-    return lacksStartMethod() && !signalsStart(placed);
+    return lacksStartMethod() && !haveMeaning(placed, Hook.Meaning.STARTED);
   }
 
   boolean lacksStartMethod() {
-    return signalsStart(missed);
+    return haveMeaning(missed, Hook.Meaning.STARTED);
   }
 
   /** Returns whether a hook is in place that would signal the server's start. */
@@ -237,9 +240,9 @@ public final class Server {
     this.isPresent = isPresent;
   }
 
-  private static boolean signalsStart(List<Hook> hooks) {
+  private static boolean haveMeaning(List<Hook> hooks, Hook.Meaning meaning) {
     for (var hook : hooks) {
-      if (hook.meaning() == Hook.Meaning.STARTED) {
+      if (hook.meaning() == meaning) {
         return true;
       }
     }
@@ -393,7 +396,7 @@ public final class Server {
 
   /** Returns whether a hook is in place that would signal the server's stop. */
   public boolean signalsStop() {
-    return placed.stream().anyMatch(hook -> hook.meaning() == Hook.Meaning.STOPPING);
+    return haveMeaning(placed, Hook.Meaning.STOPPING);
   }
 
   boolean startedBefore(Server other) {

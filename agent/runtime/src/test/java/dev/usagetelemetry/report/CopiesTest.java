@@ -40,6 +40,7 @@ class CopiesTest {
         "start": { "on": "exit of a.B.start()", "keep": "first", "means": "started" },
         "stop": { "on": "entry of a.B.stop()", "means": "stopping" },
         "bind": { "on": "exit of a.B.bind()", "keep": "all", "until": "entry of a.B.close()", "means": "started" },
+        "launch": { "on": "exit of a.B.launch()", "means": "started" },
         "build": { "on": "construction of a.Options()", "keep": "settled" },
         "use": { "on": "entry of a.B.use()" }
       },
@@ -147,7 +148,6 @@ class CopiesTest {
       # One capture fires in two modules of one server.
       module3 build1 start1,                      1
       use2 module3 build1 start1,                 1
-      start1 start1 start2 decline1 remove1, true, false
       # A shared class signals the stop of a war.
       module3 start1 end1 start2,                 3
       # A restart reaches the capture of each copy.
@@ -205,6 +205,7 @@ class CopiesTest {
       # The hook's condition knows only the newer war's server.
       start1 start2 decline1 remove1,      true,  false
       start1 start2 decline2 remove1,      true,  true
+      launch1 launch1 launch2 reject1 remove1, true, false
       # A shared class signals the stop of a war.
       start1 end1 remove1,                 true,  false
       """)
@@ -218,9 +219,9 @@ class CopiesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "start1 start2 decline1, 1",
-    "start1 stop1 start1 start2 decline1, 1",
-    "start1 start1 start2 decline1, 2"
+    "launch1 launch2 reject1, 1",
+    "launch1 stop1 launch1 launch2 reject1, 1",
+    "launch1 launch1 launch2 reject1, 2"
   })
   void an_older_war_that_stops_a_server_counts_on_only_if_it_has_another(String events, int copies)
       throws Exception {
@@ -256,7 +257,7 @@ class CopiesTest {
           TOMCAT_LOADER.getConstructor(ClassLoader.class).newInstance(parent).copy(Part.class));
     }
     switch (event) {
-      case "start", "bind" -> {
+      case "start", "bind", "launch" -> {
         servers.put(war, create(war));
         captured.keep(hook(event), wars.get(war), servers.get(war));
         captured.run().start(System.nanoTime(), System.nanoTime());
@@ -270,6 +271,7 @@ class CopiesTest {
       case "module" -> captured.keep(hook("build"), getClass(), ofModule);
       case "end" -> captured.keep(hook("stop"), getClass(), null);
       case "decline" -> captured.stopCopyThatHolds("start", servers.get(war));
+      case "reject" -> captured.stopCopyThatHolds("launch", servers.get(war));
       case "remove" ->
           ((WarLoader) wars.get(war).getClassLoader()).state = WarLoader.State.DESTROYED;
       case "drop" -> {
