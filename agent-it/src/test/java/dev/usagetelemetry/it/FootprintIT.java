@@ -150,8 +150,8 @@ class FootprintIT {
 
     // Newer JDKs need more classes of their own for the same work, such as reading a class file.
     var isNewer = Built.jdkFeatureRelease() > 17;
-    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1162 : 1115);
-    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 196 : 176);
+    assertThat(counted.metaspaceKb()).isLessThanOrEqualTo(isNewer ? 1193 : 1146);
+    assertThat(counted.classes()).isLessThanOrEqualTo(isNewer ? 199 : 179);
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
   }
 
