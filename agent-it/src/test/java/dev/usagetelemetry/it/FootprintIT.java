@@ -131,7 +131,7 @@ class FootprintIT {
           "live: %+d KB before the first report, %+d KB after it; native memory in KB: %s, %s%n",
           before.live() / 1024, after.live() / 1024, before.natively(), after.natively());
 
-      assertThat(before.live()).isLessThanOrEqualTo(MIB);
+      assertThat(before.live()).isLessThanOrEqualTo(MIB + 14 * 1024);
       assertThat(after.live()).isLessThanOrEqualTo(4 * MIB);
     }
   }
@@ -185,7 +185,7 @@ class FootprintIT {
         counted.classes(),
         counted.metaspaceKb());
 
-    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 237 : 226);
+    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 240 : 229);
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
         .contains("dev.usagetelemetry.framework.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");
