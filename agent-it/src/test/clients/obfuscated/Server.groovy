@@ -4,6 +4,8 @@ package com.example
 class Server {
   void fetch(String format = 'CSV') { format.length() }
 
+  void resize(int size) { if (size <= 0) size = 16 }
+
   void open() { System.out.flush() }
 
   static void main(String[] arguments) {

@@ -195,9 +195,7 @@ class ObfuscatedServerIT {
 
   @Test
   void the_manuals_rules_keep_the_values_of_groovy() throws Exception {
-    var jars = Artifacts.folder("whole-groovy-4.0.28", "org.apache.groovy:groovy:4.0.28");
-    var library = jars.resolve("groovy-4.0.28.jar");
-    compile(jars, "org.codehaus.groovy.tools.FileSystemCompiler", library, "Server.groovy");
+    var library = compileGroovy();
     writeProfile(
         "\"calls\": { \"on\": \"entry of com.example.Server.fetch(..)\", \"keep\": \"count\" }",
         "\"calls\": { \"count\": \"calls\" }");
@@ -205,6 +203,25 @@ class ObfuscatedServerIT {
         withTheManualsRules("-injars '%s'\n-libraryjars '%s'".formatted(compiled(), library));
 
     assertThat(firstValues(shipped + File.pathSeparator + library)).hasToString("{\"calls\":1}");
+  }
+
+  /** In Groovy's table of local variables, a parameter does not span its whole method. */
+  @Test
+  void check_does_not_take_an_assignment_in_groovy_for_a_reused_slot() throws Exception {
+    var library = compileGroovy();
+    writeProfile(
+        "\"size\": { \"on\": \"exit of com.example.Server.resize(..)\", \"take\": \"argument 1\" }",
+        "\"size\": { \"number\": \"size\" }");
+
+    assertThat(check(compiled() + File.pathSeparator + library).out()).startsWith("0 findings");
+  }
+
+  /** Returns the jar of Groovy's runtime. */
+  private Path compileGroovy() throws IOException {
+    var jars = Artifacts.folder("whole-groovy-4.0.28", "org.apache.groovy:groovy:4.0.28");
+    var library = jars.resolve("groovy-4.0.28.jar");
+    compile(jars, "org.codehaus.groovy.tools.FileSystemCompiler", library, "Server.groovy");
+    return library;
   }
 
   private void compile(Path jars, String compiler, Path library, String source) throws IOException {
