@@ -116,15 +116,12 @@ public final class CapturedObjects {
   }
 
   /**
-   * Records the stop of an older war's server, which the JVM's capture has replaced with that of a
+   * Records the stop of a server that the JVM's capture has replaced with a newer one, as of a
    * newer war. The run goes on, since it follows the newer server.
    */
-  public void stopCopyThatHolds(String slot, Object server) {
+  public void recordDeclinedStop(String slot, Object server) {
     for (var copy : copies.loaded()) {
-      var capture = copy.captures.get(slot);
-      if (capture != null && capture.isKept(server)) {
-        copy.stopLatest(server);
-      }
+      copy.recordDeclinedStop(slot, server);
     }
   }
 

@@ -23,14 +23,17 @@ final class Copy {
   /** The names of the captures that have signaled a start. */
   final Set<String> starts = ConcurrentHashMap.newKeySet(1);
 
-  /** Whether a hook of this copy has signaled a stop, and none a start since. */
-  volatile boolean hasStopped;
+  /** Whether the server that this copy's capture has is known to have stopped. */
+  private volatile boolean hasLatestStopped;
 
-  /** Whether the server that this copy started last has stopped, whatever its other servers do. */
-  volatile boolean hasLatestStopped;
+  /** The servers that still run, although a later one has taken their place in the capture. */
+  private volatile @Nullable WeakIdentitySet replaced;
 
-  /** Whether this copy has started a server while another of its servers ran. */
-  private volatile boolean hasSeveralServers;
+  /** Whether a hook has signaled since the last stop that a server is about to start. */
+  private volatile boolean isStartingAgain;
+
+  /** Whether the last stop was one that the {@code if} of its hook has declined. */
+  volatile boolean wasStopDeclined;
 
   Copy(@Nullable ClassLoader loader, HostClass host, ServerRun run) {
     this.loader = new WeakReference<>(loader);
@@ -42,29 +45,61 @@ final class Copy {
   /** Records what a hook says about this copy's server. */
   void signal(Hook hook, Class<?> woven, @Nullable Object object) {
     if (hook.meaning() == Meaning.STOPPING) {
-      hasStopped = queue.successorAtStopOf(object) == null;
+      hasLatestStopped = queue.successorAtStopOf(object) == null;
+      // Only a hook that compares its object with the server stops one server at a time.
+      if (hook.condition() == null || !starts.contains(hook.condition().operand())) {
+        replaced = null;
+      }
+      recordStop(false);
     } else if (hook.meaning() == Meaning.STARTED) {
       host.recordHook(woven, Meaning.STARTED);
       starts.add(hook.slot());
-      var capture = captures.get(hook.slot());
-      hasSeveralServers = !hasStopped && (hasSeveralServers || isAnother(capture, object));
+      var capture = hook.effect() == Effect.KEEP_LATEST ? captures.get(hook.slot()) : null;
+      if (capture != null && object != null && !capture.isKept(object)) {
+        replace(capture.peek(), object);
+      }
       hasLatestStopped = false;
-      hasStopped = false;
-    } else if (hasStopped && hook.meaning() == Meaning.PRESENT) {
-      hasStopped = false;
+    } else if (hasLatestStopped && hook.meaning() == Meaning.PRESENT) {
+      isStartingAgain = true;
     }
   }
 
-  private static boolean isAnother(@Nullable Capture capture, @Nullable Object server) {
-    return capture != null && capture.peek() != null && capture.peek() != server;
+  /** Creates the set only for a second server, since its classes would add to every start. */
+  private synchronized void replace(@Nullable Object latest, Object next) {
+    var others = replaced == null ? new WeakIdentitySet() : replaced;
+    if (latest != null && !hasLatestStopped) {
+      others.add(latest);
+    }
+    others.remove(next);
+    replaced = others;
   }
 
-  /** Records a stop that the hook's condition has rejected. The copy counts on if it may serve. */
-  void stopLatest(Object server) {
-    hasLatestStopped = true;
-    if (!hasSeveralServers) {
-      hasStopped = queue.successorAtStopOf(server) == null;
+  /** Records a stop that the hook's condition has declined, if the server is one of this copy. */
+  void recordDeclinedStop(String slot, Object server) {
+    var capture = captures.get(slot);
+    var others = replaced;
+    if (!hasLatestStopped && capture != null && capture.isKept(server)) {
+      hasLatestStopped = queue.successorAtStopOf(server) == null;
+      recordStop(true);
+    } else if (others != null && others.contains(server)) {
+      others.remove(server);
+      recordStop(true);
     }
+  }
+
+  private void recordStop(boolean isDeclined) {
+    wasStopDeclined = isDeclined;
+    isStartingAgain = false;
+  }
+
+  /** Returns whether each server of this copy is known to have stopped. */
+  boolean haveServersStopped() {
+    var others = replaced;
+    return hasLatestStopped && (others == null || others.isEmpty());
+  }
+
+  boolean hasStopped() {
+    return haveServersStopped() && !isStartingAgain;
   }
 
   /** Stores an object that the JVM's capture of the same name has just been given. */

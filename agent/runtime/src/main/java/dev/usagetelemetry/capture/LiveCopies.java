@@ -30,7 +30,7 @@ public final class LiveCopies {
     for (var copy : loaded) {
       // One module may stop a server that another starts again, which only the server's run knows.
       var hasStopped =
-          copy.hasStopped
+          copy.hasStopped()
               && all.copies.hasRepeatedClass()
               && loaded.stream().noneMatch(other -> isSharedWith(copy, other));
       var hasEnded =
@@ -42,12 +42,22 @@ public final class LiveCopies {
   /** Returns a view of each copy of the reporting product. The modules of one server are one. */
   public List<CapturedObjects> ofProduct() {
     var isWhole = !all.copies.hasRepeatedClass() && ended.isEmpty() && !all.isHostClassGone();
-    return isWhole ? List.of(all) : views();
+    return isWhole ? List.of(all) : views(live);
   }
 
   /** Returns a view of each copy of a component, which two wars may start by different classes. */
   public List<CapturedObjects> ofComponent() {
-    return live.stream().filter(Copy::hasStarted).count() > 1 ? views() : ofProduct();
+    return live.stream().filter(Copy::hasStarted).count() > 1 ? views(live) : ofProduct();
+  }
+
+  /**
+   * Returns a view of each deployed copy that has ended by a stop which its hook has declined. The
+   * profile has not signaled that stop, so the copy's switch can still opt out.
+   */
+  public List<CapturedObjects> ofDeclinedStops() {
+    var deployed = new ArrayList<>(ended);
+    deployed.removeIf(copy -> !copy.wasStopDeclined || EndedLoaders.includes(copy.loader()));
+    return deployed.isEmpty() ? List.of() : views(deployed);
   }
 
   /** Returns whether a copy runs on, although another copy may have signaled a stop. */
@@ -67,7 +77,7 @@ public final class LiveCopies {
 
   /** Returns the loader of a copy that counts, or else the system loader. */
   public ClassLoader anyLoader() {
-    return views().stream()
+    return views(live).stream()
         .map(CapturedObjects::loader)
         .filter(Objects::nonNull)
         .findAny()
@@ -75,13 +85,13 @@ public final class LiveCopies {
   }
 
   /** A product can span loaders, so each copy borrows what it lacks from the others that count. */
-  private List<CapturedObjects> views() {
+  private List<CapturedObjects> views(List<Copy> copies) {
     var shared = all.sets();
     live.forEach(copy -> shared.putAll(copy.captures));
-    var hosts = hosts();
+    var hosts = hosts(copies);
     var anyHost = hosts.values().stream().findAny().orElse(null);
     var views = new ArrayList<CapturedObjects>();
-    for (var copy : live) {
+    for (var copy : copies) {
       // The copies of a framework that never starts are separate applications.
       var captures = new HashMap<>(all.run().hasEverStarted() ? shared : copy.captures);
       captures.putAll(copy.captures);
@@ -108,11 +118,11 @@ public final class LiveCopies {
   }
 
   /** Returns the class that stands for each copy's server. A mere part of a server has none. */
-  private Map<Copy, Class<?>> hosts() {
+  private Map<Copy, Class<?>> hosts(List<Copy> copies) {
     var main = all.host.firstPresent();
     var loaded = main == null ? new Class<?>[0] : jvm.loaded();
     var hosts = new HashMap<Copy, Class<?>>();
-    for (var copy : live) {
+    for (var copy : copies) {
       var hasOwn = main == null && (copy.hasStarted() || !all.run().hasEverStarted());
       var host = main == null ? null : jvm.find(loaded, main, copy.loader());
       // A later release of a short profile's product may begin with another class.
@@ -171,9 +181,8 @@ public final class LiveCopies {
 
   /** Returns whether a copy has signaled a stop, or a class that it shares with other wars has. */
   private boolean mayHaveStopped(Copy copy) {
-    return copy.hasStopped
-        || copy.hasLatestStopped
-        || live.stream().anyMatch(shared -> shared.hasStopped && isSharedWith(shared, copy));
+    return copy.haveServersStopped()
+        || live.stream().anyMatch(shared -> shared.hasStopped() && isSharedWith(shared, copy));
   }
 
   /**

@@ -77,7 +77,7 @@ public interface Products {
   /**
    * Returns whether reading the product's telemetry switch was tried while the product ran, and has
    * never succeeded. Also returns true if the switch may now be in an object that the agent has not
-   * captured.
+   * captured, or is unreadable in a war that counts.
    */
   default boolean wasSwitchNeverRead(ProfileHeader product) {
     return false;

@@ -161,7 +161,7 @@ final class SignalHandler implements SignalReceiver {
   @Override
   public void declinedStop(Hook hook, String slot, @Nullable Object tested) {
     if (tested != null) {
-      server(hook).captured().stopCopyThatHolds(slot, tested);
+      server(hook).captured().recordDeclinedStop(slot, tested);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +47,15 @@ final class Switches {
   /**
    * By product, whether its telemetry switch has ever been read. False means that all attempts so
    * far have failed, at least one of them while the product ran, or that the switch has since moved
-   * to an object that the agent does not have, or to a war in which it is unreadable.
+   * to an object that the agent does not have.
    */
-  private final Map<String, Boolean> wasSwitchRead = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> wasSwitchRead = new HashMap<>();
+
+  /**
+   * The products whose switch was last unreadable in a war that counts. Such a war holds the
+   * messages back even if another war has signaled the product's stop.
+   */
+  private final Set<String> unreadableInWar = ConcurrentHashMap.newKeySet();
 
   /**
    * The products whose switch has opted out. The reader threads fill this set, since an opt-out
@@ -84,7 +91,7 @@ final class Switches {
   }
 
   synchronized boolean wasSwitchNeverRead(String product) {
-    return !wasSwitchRead.getOrDefault(product, true);
+    return !wasSwitchRead.getOrDefault(product, true) || unreadableInWar.contains(product);
   }
 
   private boolean switchOf(Server server) {
@@ -117,14 +124,19 @@ final class Switches {
   }
 
   /**
-   * Returns whether the switch opts out in the JVM's captures or in any war that counts, since a
-   * message describes all wars.
+   * Returns whether the switch opts out in the JVM's captures or in any war whose stop the profile
+   * has not signaled, since a message describes all wars.
    *
-   * @throws ReadingFailed if it opts out nowhere, and cannot be read in one of these places
+   * @throws ReadingFailed if it opts out nowhere, and cannot be read in the JVM's captures or in a
+   *     war that counts
    */
   private boolean holdsAnywhere(List<Expr> condition, Server server, Readings ofJvm) {
+    var copies = new ServerReaders(context, server).copies();
+    var counting = copies.ofProduct();
+    var views = new ArrayList<>(counting);
+    views.addAll(copies.ofDeclinedStops());
     ReadingFailed unknown = null;
-    for (var view : new ServerReaders(context, server).copies().ofProduct()) {
+    for (var view : views) {
       // The copies of a product that never starts, such as an embedded Ignite, borrow no sets.
       var copy = ofJvm.ofCopy(server.hasEverStarted() ? view : view.withAllSets());
       try {
@@ -132,10 +144,14 @@ final class Switches {
           return true;
         }
       } catch (ReadingFailed unreadable) {
-        unknown = unreadable;
-        // Forget earlier readings, or the messages would resume as soon as another war stops.
-        wasSwitchRead.put(server.profile(), false);
+        if (counting.contains(view)) {
+          unknown = unreadable;
+          unreadableInWar.add(server.profile());
+        }
       }
+    }
+    if (unknown == null) {
+      unreadableInWar.remove(server.profile());
     }
     var holds = ofJvm.holds(condition);
     if (!holds && unknown != null) {

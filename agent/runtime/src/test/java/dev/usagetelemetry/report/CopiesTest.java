@@ -3,7 +3,7 @@ package dev.usagetelemetry.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.CopyingLoader;
+import dev.usagetelemetry.WarLoader;
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.capture.LiveCopies;
 import dev.usagetelemetry.count.Counts;
@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import net.bytebuddy.ByteBuddy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +39,6 @@ class CopiesTest {
         "start": { "on": "exit of a.B.start()", "keep": "first", "means": "started" },
         "stop": { "on": "entry of a.B.stop()", "means": "stopping" },
         "bind": { "on": "exit of a.B.bind()", "keep": "all", "until": "entry of a.B.close()", "means": "started" },
-        "launch": { "on": "exit of a.B.launch()", "means": "started" },
         "build": { "on": "construction of a.Options()", "keep": "settled" },
         "use": { "on": "entry of a.B.use()" }
       },
@@ -70,32 +68,6 @@ class CopiesTest {
       return clock.incrementAndGet();
     }
   }
-
-  /** Has the state by which the agent sees that Tomcat has ended a war's loader. */
-  public static class WarLoader extends CopyingLoader {
-    public enum State {
-      STARTED,
-      DESTROYED
-    }
-
-    private State state = State.STARTED;
-
-    public WarLoader(ClassLoader parent) {
-      super(parent);
-    }
-
-    public State getState() {
-      return state;
-    }
-  }
-
-  private static final Class<? extends WarLoader> TOMCAT_LOADER =
-      new ByteBuddy()
-          .subclass(WarLoader.class)
-          .name("org.apache.catalina.loader.WebappClassLoaderBase")
-          .make()
-          .load(CopiesTest.class.getClassLoader())
-          .getLoaded();
 
   private final CapturedObjects captured = new CapturedObjects();
   private final Map<Integer, Class<?>> wars = new HashMap<>();
@@ -202,10 +174,6 @@ class CopiesTest {
       start1 remove1 start2 stop2,         true,  true
       start1 remove1 start2 stop1,         true,  false
       build1 remove1 start2,               true,  false
-      # The hook's condition knows only the newer war's server.
-      start1 start2 decline1 remove1,      true,  false
-      start1 start2 decline2 remove1,      true,  true
-      launch1 launch1 launch2 reject1 remove1, true, false
       # A shared class signals the stop of a war.
       start1 end1 remove1,                 true,  false
       """)
@@ -215,19 +183,6 @@ class CopiesTest {
 
     assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(signalsStop))
         .isEqualTo(isAbandoned);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "launch1 launch2 reject1, 1",
-    "launch1 stop1 launch1 launch2 reject1, 1",
-    "launch1 launch1 launch2 reject1, 2"
-  })
-  void an_older_war_that_stops_a_server_counts_on_only_if_it_has_another(String events, int copies)
-      throws Exception {
-    after(events);
-
-    assertThat(new LiveCopies(captured, NO_CLASSES).ofComponent()).hasSize(copies);
   }
 
   @Test
@@ -252,12 +207,10 @@ class CopiesTest {
 
   private void apply(String event, int war) throws Exception {
     if (!wars.containsKey(war)) {
-      wars.put(
-          war,
-          TOMCAT_LOADER.getConstructor(ClassLoader.class).newInstance(parent).copy(Part.class));
+      wars.put(war, WarLoader.below(parent).copy(Part.class));
     }
     switch (event) {
-      case "start", "bind", "launch" -> {
+      case "start", "bind" -> {
         servers.put(war, create(war));
         captured.keep(hook(event), wars.get(war), servers.get(war));
         captured.run().start(System.nanoTime(), System.nanoTime());
@@ -270,10 +223,7 @@ class CopiesTest {
       case "shared" -> captured.keep(hook("build"), getClass(), create(war));
       case "module" -> captured.keep(hook("build"), getClass(), ofModule);
       case "end" -> captured.keep(hook("stop"), getClass(), null);
-      case "decline" -> captured.stopCopyThatHolds("start", servers.get(war));
-      case "reject" -> captured.stopCopyThatHolds("launch", servers.get(war));
-      case "remove" ->
-          ((WarLoader) wars.get(war).getClassLoader()).state = WarLoader.State.DESTROYED;
+      case "remove" -> ((WarLoader) wars.get(war).getClassLoader()).undeploy();
       case "drop" -> {
         objects.remove(servers.get(war));
         collect(new WeakReference<>(servers.remove(war)));
