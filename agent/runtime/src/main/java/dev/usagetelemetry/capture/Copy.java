@@ -45,11 +45,7 @@ final class Copy {
   /** Records what a hook says about this copy's server. */
   void signal(Hook hook, Class<?> woven, @Nullable Object object) {
     if (hook.meaning() == Meaning.STOPPING) {
-      hasLatestStopped = queue.successorAtStopOf(object) == null;
-      // Only a hook that compares its object with the server stops one server at a time.
-      if (hook.condition() == null || !starts.contains(hook.condition().operand())) {
-        replaced = null;
-      }
+      stopLatest(hook.condition() == null ? "" : hook.condition().operand(), object);
       recordStop(false);
     } else if (hook.meaning() == Meaning.STARTED) {
       host.recordHook(woven, Meaning.STARTED);
@@ -79,11 +75,22 @@ final class Copy {
     var capture = captures.get(slot);
     var others = replaced;
     if (!hasLatestStopped && capture != null && capture.isKept(server)) {
-      hasLatestStopped = queue.successorAtStopOf(server) == null;
+      stopLatest(slot, server);
       recordStop(true);
     } else if (others != null && others.contains(server)) {
       others.remove(server);
       recordStop(true);
+    }
+  }
+
+  /**
+   * A hook stops one server at a time only if it compares its object with the one capture that
+   * means {@code started}. Any other hook stops the replaced servers too.
+   */
+  private void stopLatest(String comparedSlot, @Nullable Object server) {
+    hasLatestStopped = queue.successorAtStopOf(server) == null;
+    if (starts.size() != 1 || !starts.contains(comparedSlot)) {
+      replaced = null;
     }
   }
 

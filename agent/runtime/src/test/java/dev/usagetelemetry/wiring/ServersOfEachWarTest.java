@@ -34,6 +34,7 @@ class ServersOfEachWarTest {
         "optOut": { "if": "server.quiet", "setting": "quiet" },
         "capture": {
           "server": { "on": "exit of shop.Till.start()", "means": "started" },
+          "port": { "on": "exit of shop.Till.bind()", "means": "started" },
           "stop": { "on": "entry of shop.Till.stop()", "if": "this = server", "means": "stopping" }
         },
         "message": {}
@@ -103,6 +104,17 @@ class ServersOfEachWarTest {
     setSwitchOfFirstWar(null);
 
     assertThat(consent()).isEqualTo("nobody has opted out");
+  }
+
+  @Test
+  void a_restart_leaves_no_server_behind_if_two_captures_signal_each_start() throws Exception {
+    for (var name : List.of("a", "b")) {
+      fire("port", servers.get(name.charAt(0)));
+      live(name + name);
+    }
+    live("x");
+
+    assertThat(copies().ofComponent()).hasSize(1);
   }
 
   @Test
