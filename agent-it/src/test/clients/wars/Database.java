@@ -10,6 +10,8 @@ import org.h2.tools.Server;
 
 /** A war that runs an H2 server. It creates a folder at its end. */
 public class Database implements ServletContextListener {
+  private static final String PASSWORD = "of-a-test";
+
   private final Properties properties = new Properties();
   private Server server;
 
@@ -18,7 +20,8 @@ public class Database implements ServletContextListener {
     System.setProperty("h2.bindAddress", "127.0.0.1");
     try (var in = Database.class.getResourceAsStream("/database.properties")) {
       properties.load(in);
-      server = Server.createTcpServer("-tcpPort", properties.getProperty("port")).start();
+      var port = properties.getProperty("port");
+      server = Server.createTcpServer("-tcpPort", port, "-tcpPassword", PASSWORD).start();
     } catch (IOException | SQLException failure) {
       throw new IllegalStateException(failure);
     }
@@ -28,7 +31,13 @@ public class Database implements ServletContextListener {
 
   @Override
   public void contextDestroyed(ServletContextEvent event) {
-    if (!properties.containsKey("leaks")) {
+    if (properties.containsKey("tcpShutdown")) {
+      try {
+        Server.shutdownTcpServer("tcp://127.0.0.1:" + server.getPort(), PASSWORD, false, false);
+      } catch (SQLException failure) {
+        throw new IllegalStateException(failure);
+      }
+    } else if (!properties.containsKey("leaks")) {
       server.stop();
     }
     new File(properties.getProperty("marks") + "stopped").mkdir();

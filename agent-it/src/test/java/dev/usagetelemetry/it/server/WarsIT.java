@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A message describes the wars that run in a real container. The war has no hook for its stop and
@@ -120,12 +122,13 @@ class WarsIT {
     assertThat(process.console()).doesNotContain("Illegal access");
   }
 
-  @Test
-  void the_server_of_a_removed_war_is_listed_only_if_the_war_has_left_it_running()
+  @ParameterizedTest
+  @ValueSource(strings = {"stop", "tcpShutdown"})
+  void the_server_of_a_removed_war_is_listed_only_if_the_war_has_left_it_running(String tidyEnd)
       throws Exception {
     var tomcat = tomcat();
     start(tomcat, tomcat::deploy, "");
-    tomcat.deploy("tidy", database("2.0.206", ""));
+    tomcat.deploy("tidy", database("2.0.206", tidyEnd));
     receiver.awaitNext("{components: {h2: '2.0.206'}}");
     tomcat.deploy("leaky", database("2.4.240", "leaks"));
     receiver.awaitNext("{components: {h2: '2.0.206', h2Copy2: '2.4.240'}}");
