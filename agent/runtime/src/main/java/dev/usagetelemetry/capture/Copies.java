@@ -60,7 +60,10 @@ final class Copies {
 
   /** Returns the copies whose classes are still loaded, in no order. */
   synchronized List<Copy> loaded() {
-    // Most servers have one copy, and iterating would load three more classes at their start.
+    // Most servers have at most one copy, and iterating would load three classes at their start.
+    if (byLoader.isEmpty()) {
+      return List.of();
+    }
     return lastCreated != null && byLoader.size() == 1 && byLoader.containsValue(lastCreated)
         ? List.of(lastCreated)
         : new ArrayList<>(byLoader.values());

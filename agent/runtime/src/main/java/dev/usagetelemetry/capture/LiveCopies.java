@@ -55,8 +55,12 @@ public final class LiveCopies {
    * profile has not signaled that stop, so the copy's switch can still opt out.
    */
   public List<CapturedObjects> ofDeclinedStops() {
-    var deployed = new ArrayList<>(ended);
-    deployed.removeIf(copy -> !copy.wasStopDeclined || EndedLoaders.includes(copy.loader()));
+    var deployed = new ArrayList<Copy>(0);
+    for (var copy : ended) {
+      if (copy.wasStopDeclined && !EndedLoaders.includes(copy.loader())) {
+        deployed.add(copy);
+      }
+    }
     return deployed.isEmpty() ? List.of() : views(deployed);
   }
 
