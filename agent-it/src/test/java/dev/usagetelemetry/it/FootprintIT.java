@@ -185,11 +185,27 @@ class FootprintIT {
         counted.classes(),
         counted.metaspaceKb());
 
-    assertThat(counted.classes()).isLessThanOrEqualTo(Built.jdkFeatureRelease() > 17 ? 240 : 229);
+    if (Built.jdkFeatureRelease() > 17) {
+      var generated =
+          methodHandleClasses(Built.agent()) - methodHandleClasses(Footprint.emptyAgent());
+      assertThat(counted.classes() - generated).isLessThanOrEqualTo(224);
+    } else {
+      assertThat(counted.classes()).isLessThanOrEqualTo(229);
+    }
     assertThat(Files.readString(classesLoadedWith(Built.agent())))
         .contains("dev.usagetelemetry.framework.Configurations")
         .doesNotContain("dev.usagetelemetry.profile.ProfileReader");
     assertStartupClassesAreBundled(classesLoadedWith(Built.agent()));
+  }
+
+  /**
+   * Newer JDKs generate such classes for Spring's reflection. Their number varies by about ten
+   * between two starts, even with an empty agent.
+   */
+  private long methodHandleClasses(Path agent) throws IOException {
+    return Files.readAllLines(classesLoadedWith(agent)).stream()
+        .filter(line -> line.contains(" java.lang.invoke.LambdaForm$MH/"))
+        .count();
   }
 
   private Footprint measureFootprint(Shop shop, Path agent, String whenDone) throws IOException {
