@@ -116,8 +116,8 @@ public final class CapturedObjects {
   }
 
   /**
-   * Records the stop of a server that the JVM's capture has replaced with a newer one, as of a
-   * newer war. The run goes on, since it follows the newer server.
+   * Records the stop of a server that a newer server has replaced in the JVM's capture. The run
+   * goes on, since it follows the newer server.
    */
   public void recordDeclinedStop(String slot, Object server) {
     for (var copy : copies.loaded()) {
