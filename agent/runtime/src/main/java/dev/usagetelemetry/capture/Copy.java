@@ -1,6 +1,7 @@
 package dev.usagetelemetry.capture;
 
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Hook.Condition.Kind;
 import dev.usagetelemetry.model.Hook.Effect;
 import dev.usagetelemetry.model.Hook.Meaning;
 import java.lang.ref.WeakReference;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * the loader only weakly. Of the sets, a copy has only those of servers and of configurations.
  */
 final class Copy {
+  /** A start hook in a server's loop can bring ever new objects, which must not fill the heap. */
+  private static final int MAX_REPLACED = 1_000;
+
   private final WeakReference<@Nullable ClassLoader> loader;
   final Map<String, Capture> captures = new ConcurrentHashMap<>(2);
   final HostClass host;
@@ -45,7 +49,10 @@ final class Copy {
   /** Records what a hook says about this copy's server. */
   void signal(Hook hook, Class<?> woven, @Nullable Object object) {
     if (hook.meaning() == Meaning.STOPPING) {
-      stopLatest(hook.condition() == null ? "" : hook.condition().operand(), object);
+      var condition = hook.condition();
+      stopLatest(
+          condition != null && condition.kind() == Kind.CAPTURED ? condition.operand() : "",
+          object);
       recordStop(false);
     } else if (hook.meaning() == Meaning.STARTED) {
       host.recordHook(woven, Meaning.STARTED);
@@ -62,7 +69,7 @@ final class Copy {
 
   /** Creates the set only for a second server, since its classes would add to every start. */
   private synchronized void replace(@Nullable Object latest, Object next) {
-    var others = replaced == null ? new WeakIdentitySet() : replaced;
+    var others = replaced == null ? new WeakIdentitySet(MAX_REPLACED) : replaced;
     if (latest != null && !hasLatestStopped) {
       others.add(latest);
     }

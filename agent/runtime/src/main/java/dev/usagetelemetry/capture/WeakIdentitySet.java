@@ -15,17 +15,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WeakIdentitySet {
 
-  /**
-   * The most objects that the set holds, since each costs the host application a weak reference.
-   */
+  /** The most objects that a set holds by default, since each costs the host a weak reference. */
   public static final int MAX_SIZE = 100_000;
 
   private final Map<Key, Key> keys = new HashMap<>();
   private final ReferenceQueue<Object> cleared = new ReferenceQueue<>();
+  private final int maxSize;
 
   private boolean full;
   private boolean hasMissedRemoval;
   private boolean hasLostObject;
+
+  public WeakIdentitySet() {
+    this(MAX_SIZE);
+  }
+
+  WeakIdentitySet(int maxSize) {
+    this.maxSize = maxSize;
+  }
 
   /** Returns whether the set has overflowed. It then stays empty for good. */
   synchronized boolean isFull() {
@@ -37,7 +44,7 @@ public final class WeakIdentitySet {
       return;
     }
     expunge();
-    if (keys.size() == MAX_SIZE) {
+    if (keys.size() == maxSize) {
       full = true;
       keys.clear();
       return;

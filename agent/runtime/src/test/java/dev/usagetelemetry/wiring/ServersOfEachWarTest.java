@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.WarLoader;
 import dev.usagetelemetry.capture.LiveCopies;
 import dev.usagetelemetry.recognize.Server;
+import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One war has the servers a and b, and another war the server x. The profile has the form of H2's,
- * whose stop counts only for the JVM's latest server. In a life such as "abxa", each letter starts
- * its server, or stops it if it runs.
+ * One war has the servers a and b, and another war the server x. The profile's stop counts only for
+ * the JVM's latest server. In a life such as "abxa", each letter starts its server, or stops it if
+ * it runs.
  */
 class ServersOfEachWarTest {
 
@@ -35,6 +37,7 @@ class ServersOfEachWarTest {
         "capture": {
           "server": { "on": "exit of shop.Till.start()", "means": "started" },
           "port": { "on": "exit of shop.Till.bind()", "means": "started" },
+          "close": { "on": "entry of shop.Till.close(java.lang.String)", "if": "argument 1 = 'server'", "means": "stopping" },
           "stop": { "on": "entry of shop.Till.stop()", "if": "this = server", "means": "stopping" }
         },
         "message": {}
@@ -115,6 +118,30 @@ class ServersOfEachWarTest {
     live("x");
 
     assertThat(copies().ofComponent()).hasSize(1);
+  }
+
+  @Test
+  void a_stop_whose_condition_compares_a_text_ends_all_servers_of_its_war() throws Exception {
+    live("xab");
+    fire("close", servers.get('b'));
+
+    assertThat(copies().ofComponent()).hasSize(1);
+  }
+
+  @Test
+  void a_start_hook_that_brings_ever_new_objects_leaves_only_the_latest_to_stop() throws Exception {
+    var requests = new ArrayList<Object>();
+    for (var i = 0; i < 5_000; i++) {
+      requests.add(servers.get('a').getClass().getConstructor().newInstance());
+      fire("server", requests.get(i));
+    }
+    live("aax");
+
+    try {
+      assertThat(copies().ofComponent()).hasSize(1);
+    } finally {
+      Reference.reachabilityFence(requests);
+    }
   }
 
   @Test
