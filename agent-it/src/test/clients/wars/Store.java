@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 
 /** A war with settings and a connection pool. It creates a folder at its start and at its end. */
 public class Store implements ServletContextListener {
@@ -39,7 +40,20 @@ public class Store implements ServletContextListener {
     config.setInitializationFailTimeout(-1);
     config.setDataSource(new HikariDataSource());
     pool = new HikariDataSource(config);
+    if (properties.containsKey("halts")) {
+      var watcher = new Thread(this::haltOnRequest);
+      watcher.setDaemon(true);
+      watcher.start();
+    }
     mark("started");
+  }
+
+  /** Stops the store while its war stays deployed, once a test has created the file for that. */
+  private void haltOnRequest() {
+    while (!new File(properties.getProperty("marks") + "halt").exists()) {
+      LockSupport.parkNanos(50_000_000);
+    }
+    pool.close();
   }
 
   @Override

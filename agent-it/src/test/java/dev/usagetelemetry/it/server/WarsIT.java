@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A message describes the wars that run in a real container. The war has no hook for its stop and
- * never unloads, so only the container's own state shows that it has ended.
+ * A message describes the wars that run in a real container. The war has no hook for its removal
+ * and never unloads, so only the container's own state shows that it has ended.
  */
 class WarsIT {
   private static final String FIRST =
@@ -37,6 +37,10 @@ class WarsIT {
   private static final String SWITCH =
       """
       "optOut": { "setting": "quiet", "if": "resource('store.properties', 'quiet') exists" },
+      """;
+  private static final String STOP_OF_THE_LATEST =
+      """
+      "halt": { "on": "exit of store.Store.haltOnRequest()", "if": "this = store", "means": "stopping" },
       """;
 
   @TempDir static Path classes;
@@ -165,6 +169,26 @@ class WarsIT {
     assertHeldBack("not sent, since you have opted out");
   }
 
+  @Test
+  void a_war_that_has_stopped_behind_a_newer_one_gives_no_values_but_can_opt_out()
+      throws Exception {
+    var tomcat = tomcat();
+    start(tomcat, tomcat::deploy, SWITCH, STOP_OF_THE_LATEST);
+    tomcat.deploy("second", war(2, "halts"));
+    receiver.awaitNext(message -> !message.has("version"));
+    Files.delete(directory.resolve("1started"));
+    tomcat.deploy("third", war(1, ""));
+    await("1started");
+    receiver.awaitNext(message -> !message.has("version"));
+
+    Files.createFile(directory.resolve("2halt"));
+    receiver.awaitNext(FIRST);
+    Files.writeString(
+        directory.resolve("PLANTED-base/webapps/second/WEB-INF/classes/store.properties"), "quiet");
+
+    assertHeldBack("not sent, since you have opted out");
+  }
+
   private void assertHeldBack(String line) {
     process.awaitOnConsole(line);
     var sent = receiver.bodies().size();
@@ -194,8 +218,13 @@ class WarsIT {
     await("2started");
   }
 
-  /** Starts a container with a vendor's jar, and returns once the first release has reported. */
   private void start(RealServer server, Deployer deployer, String optOut) throws IOException {
+    start(server, deployer, optOut, "");
+  }
+
+  /** Starts a container with a vendor's jar, and returns once the first release has reported. */
+  private void start(RealServer server, Deployer deployer, String optOut, String stop)
+      throws IOException {
     receiver = server.receiver();
     Files.writeString(
         directory.resolve("store.json"),
@@ -203,12 +232,13 @@ class WarsIT {
         { "id": "store", "product": "Store", %s
           "capture": {
             "store": { "on": "exit of store.Store.contextInitialized(..)", "means": "started" },
+            %s
             "settings": { "on": "construction of store.Store$Settings()", "keep": "settled" } },
           "message": {
             "version": { "version": "resource('store.properties', 'version')", "about": "Version" },
             "web": { "workers": { "number": "settings.workers", "about": "Workers" } } } }
         """
-            .formatted(optOut));
+            .formatted(optOut, stop));
     AgentTool.in(directory)
         .succeed(
             "brand vendor.jar --profile store.json --set company=Vendor --set endpoint="
