@@ -1,8 +1,11 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.process.Network;
+import dev.usagetelemetry.it.process.Ports;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** H2's TCP server, its tools, and H2 as a library in a program that is not a server. */
 class H2IT extends ServerTrial<H2> {
@@ -34,6 +37,30 @@ class H2IT extends ServerTrial<H2> {
       node.awaitNext("{databases: {count: 1}, tables: {count: 0}}");
       client.execute("close");
       node.awaitNext("{connections: {count: 0}}");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", '-tcpShutdownForce'"})
+  void it_reports_on_after_a_second_server_has_stopped(String force) throws Exception {
+    var server = server(newest(), directory);
+    var port = Ports.free(1).get(0);
+    try (var node = RunningServer.start(server);
+        var client = server.client("H2Client")) {
+      client.execute("connect " + server.embeddedUrl("PLANTED-one"));
+      client.execute("close");
+      client.execute("connect " + server.url("PLANTED-one"));
+      // This function runs H2's command line inside the JVM of the first server.
+      client.execute("CREATE ALIAS H2 FOR 'org.h2.tools.Server.main'");
+      client.execute(
+          "CALL H2('-tcp', '-tcpPort', '%s', '-tcpPassword', 'x', '-ifNotExists')".formatted(port));
+      client.execute(
+          "CALL H2('-tcpShutdown', 'tcp://127.0.0.1:%s', '-tcpPassword', 'x'%s)"
+              .formatted(port, force));
+      client.execute("CREATE TABLE PLANTED_T(id INT)");
+
+      node.awaitNext(
+          "{configuration: {createMissing: false}, tables: {count: 1}, connections: {count: 1}}");
     }
   }
 
