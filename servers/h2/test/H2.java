@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.endpoint.Receiver;
+import dev.usagetelemetry.it.process.ClientProgram;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Ports;
@@ -42,6 +43,12 @@ final class H2 extends LoggedServer {
   /** The URL of the same database without the server, which creates none by default. */
   String embeddedUrl(String database) {
     return "jdbc:h2:" + data().resolve(database);
+  }
+
+  /** Starts a program that has H2 as a library, and the agent with these settings. */
+  ClientProgram application(String settings) throws IOException {
+    var command = java().option("-Dh2.bindAddress=127.0.0.1").agent(settings);
+    return ClientProgram.start(command, classPath(), "h2/H2Client.java");
   }
 
   private Path data() {

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.Network;
 import dev.usagetelemetry.it.process.Ports;
 import java.util.List;
@@ -61,6 +63,25 @@ class H2IT extends ServerTrial<H2> {
 
       node.awaitNext(
           "{configuration: {createMissing: false}, tables: {count: 1}, connections: {count: 1}}");
+    }
+  }
+
+  @Test
+  void the_automatic_server_of_a_database_does_not_hide_a_later_server() throws Exception {
+    var h2 = server(newest(), directory);
+    var port = Ports.free(1).get(0);
+    try (var receiver = new Receiver();
+        var program = h2.application(QuickSettings.reportingTo(receiver))) {
+      program.execute("connect " + h2.embeddedUrl("PLANTED-one") + ";AUTO_SERVER=TRUE");
+      program.execute("CREATE ALIAS H2 FOR 'org.h2.tools.Server.main'");
+      receiver.awaitNext("{configuration: {allowOthers: true}}");
+
+      program.execute("CALL H2('-tcp', '-tcpPort', '%s', '-tcpPassword', 'x')".formatted(port));
+      receiver.awaitNext("{configuration: {allowOthers: false}}");
+
+      program.execute(
+          "CALL H2('-tcpShutdown', 'tcp://127.0.0.1:%s', '-tcpPassword', 'x')".formatted(port));
+      receiver.awaitNext("{configuration: {allowOthers: true}}");
     }
   }
 
