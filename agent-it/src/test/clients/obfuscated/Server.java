@@ -32,6 +32,13 @@ public class Server {
     logged++;
   }
 
+  /** The optimizer can turn this recursion into a loop. */
+  private boolean deliver(int attempt) {
+    log(attempt);
+    if (attempt >= 3) return true;
+    return deliver(attempt + 1);
+  }
+
   public void send(int bytes) {
     log(bytes);
   }
@@ -72,6 +79,7 @@ public class Server {
     server.grind(700 + zero, "rye");
     server.write(4096 + zero);
     for (int i = 0; i < 5 + zero; i++) server.merge();
+    server.deliver(1 + zero);
     server.send(900 + zero, "north");
     server.send(100 + zero);
     for (Object session : server.sessions) server.connect(session);

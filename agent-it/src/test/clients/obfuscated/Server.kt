@@ -7,7 +7,7 @@ val parked = ArrayList<Continuation<Unit>>()
 suspend fun pause(): Unit = suspendCoroutine { parked.add(it) }
 
 /** Makes one call that suspends twice, with an argument that the function does not use. */
-class Server {
+class Server(val size: Int = 4) {
   suspend fun fetch(format: String, unused: Int): Int {
     pause()
     pause()

@@ -156,31 +156,24 @@ class ObfuscatedServerIT {
   void the_manuals_rules_keep_the_values_of_java() throws Exception {
     writeProfile(
         WRITTEN
-            + ", \"merges\": { \"on\": \"entry of com.example.Server.merge()\", \"keep\": \"count\" }",
+            + ", \"merges\": { \"on\": \"entry of com.example.Server.merge()\", \"keep\": \"count\" }"
+            + ", \"tries\": { \"on\": \"entry of com.example.Server.deliver(..)\", \"keep\": \"count\" }",
         """
         "written": { "number": "written" }, "merges": { "count": "merges" },
+        "tries": { "count": "tries" },
         "store": { "token": "simpleName(server.store)", "of": { "RocksStore": "Rocks" },
           "else": "Other" }
         """);
     var shipped = withTheManualsRules("-injars '%s'(**.class)".formatted(classes));
 
     assertThat(firstValues(shipped))
-        .hasToString("{\"written\":4096,\"merges\":5,\"store\":\"Rocks\"}");
+        .hasToString("{\"written\":4096,\"merges\":5,\"tries\":3,\"store\":\"Rocks\"}");
     assertThat(check(shipped).out()).startsWith("0 findings");
   }
 
-  /** Kotlin 2.2 would keep the unused argument for debuggers. */
   @Test
   void the_manuals_rules_keep_the_values_of_kotlin() throws Exception {
-    var compiler = "org.jetbrains.kotlin:kotlin-compiler-embeddable:2.2.0";
-    var jars = Artifacts.folder("whole-kotlin-compiler-embeddable-2.2.0", compiler);
-    var library = jars.resolve("kotlin-stdlib-2.2.0.jar");
-    compile(
-        jars,
-        "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler -no-stdlib -no-reflect -language-version 2.1"
-            + " -api-version 2.1",
-        library,
-        "Server.kt");
+    var library = compileKotlin();
     writeProfile(
         """
         "calls": { "on": "entry of com.example.Server.fetch(..)", "keep": "count" },
@@ -191,6 +184,23 @@ class ObfuscatedServerIT {
 
     assertThat(firstValues(withTheManualsRules(jarsToShip.formatted(compiled(), library))))
         .hasToString("{\"calls\":1,\"unused\":7}");
+  }
+
+  @Test
+  void the_advice_for_a_kotlin_constructor_with_a_default_value_can_be_followed() throws Exception {
+    var library = compileKotlin();
+    var capture =
+        "\"size\": { \"on\": \"construction of com.example.Server(%s)\", \"take\": \"argument 1\" }";
+    var classPath = compiled() + File.pathSeparator + library;
+
+    writeProfile(capture.formatted(".."), "\"size\": { \"number\": \"size\" }");
+    assertThat(check(classPath).out())
+        .contains("name the constructor's parameter types")
+        .doesNotContain("entry");
+
+    writeProfile(capture.formatted("int"), "\"size\": { \"number\": \"size\" }");
+    assertThat(check(classPath).out()).startsWith("0 findings");
+    assertThat(firstValues(classPath)).hasToString("{\"size\":4}");
   }
 
   @Test
@@ -214,6 +224,22 @@ class ObfuscatedServerIT {
         "\"size\": { \"number\": \"size\" }");
 
     assertThat(check(compiled() + File.pathSeparator + library).out()).startsWith("0 findings");
+  }
+
+  /**
+   * Returns the jar of Kotlin's library. Kotlin 2.2 would keep an unused argument for debuggers.
+   */
+  private Path compileKotlin() throws IOException {
+    var compiler = "org.jetbrains.kotlin:kotlin-compiler-embeddable:2.2.0";
+    var jars = Artifacts.folder("whole-kotlin-compiler-embeddable-2.2.0", compiler);
+    var library = jars.resolve("kotlin-stdlib-2.2.0.jar");
+    compile(
+        jars,
+        "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler -no-stdlib -no-reflect -language-version 2.1"
+            + " -api-version 2.1",
+        library,
+        "Server.kt");
+    return library;
   }
 
   /** Returns the jar of Groovy's runtime. */

@@ -23,7 +23,7 @@ public enum Obstacle {
       "a suspend function does not keep its arguments until its exit: take them at its entry"),
   REUSED_SLOT(
       "the compiled method overwrites that argument and then drops it, as after an optimizer, so"
-          + " its value at the exit is unknown: take it at the entry"),
+          + " its value at the exit is unknown"),
   BEFORE_JAVA_5("a class file from before Java 5 can only have counters");
 
   private final String explanation;

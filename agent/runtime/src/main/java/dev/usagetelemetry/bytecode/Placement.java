@@ -25,6 +25,22 @@ public sealed interface Placement {
           ? obstacle.explanation()
           : obstacle.explanation() + ": write \"" + instead.phrase(point) + "\"";
     }
+
+    /** Returns the advice for a hook that may read values. */
+    public String advice(Hook hook) {
+      return obstacle == Obstacle.REUSED_SLOT
+          ? obstacle.explanation() + ": " + wayPastReusedSlot(hook)
+          : advice(hook.point());
+    }
+
+    /** A constructor has no hook at its entry, but only one of its overloads may be at fault. */
+    public static String wayPastReusedSlot(Hook hook) {
+      if (!hook.method().equals(MethodName.CONSTRUCTOR)) {
+        return "take it at the entry";
+      }
+      return (hook.parameters().isEmpty() ? "name the constructor's parameter types, or " : "")
+          + "take a field of the new object in place of an argument";
+    }
   }
 
   /**

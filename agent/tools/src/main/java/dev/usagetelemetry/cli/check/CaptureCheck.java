@@ -129,12 +129,13 @@ final class CaptureCheck {
   private Stream<Finding> reusedSlots(String where, Hook hook, TypeResolver version) {
     var note =
         "%s: the method overwrites %s, and the hook takes the new value. After an optimizer, that"
-            + " can be another variable: take it at the entry, or keep the table of local variables";
+            + " can be another variable: %s, or keep the table of local variables";
+    var way = Placement.Refused.wayPastReusedSlot(hook);
     return version.hooked().sitesOf(hook).stream()
         .flatMap(site -> site.parameters().stream())
         .filter(ParameterSlot::mayBeReused)
         .map(slot -> slot.argument() == Hook.Taken.THIS ? "this" : "argument " + slot.argument())
-        .map(value -> Finding.of(isStrict, where, note.formatted(hook.describe(), value)));
+        .map(value -> Finding.of(isStrict, where, note.formatted(hook.describe(), value, way)));
   }
 
   private List<String> lackingAll(List<Hook> hooks) {
