@@ -16,9 +16,18 @@ public interface AwakeAgent extends ClassFileTransformer {
   String OPT_OUT = "?optout";
 
   /**
+   * The argument of {@code preview --attach}: it starts an opted-out agent that changes no loaded
+   * class. A release before 1.6.1 takes it for an unknown question, and starts nothing.
+   */
+  String FOR_PREVIEW = "?start-for-preview";
+
+  /**
    * Weaves the hooked classes that the JVM loaded before the agent's transformer was registered.
    */
   void retransformLoadedClasses();
+
+  /** Notes which hooked classes are loaded already, and leaves them without their hooks. */
+  default void noteLoadedClasses() {}
 
   /** Called for each class that the given loader defines, so it must be cheap. */
   default void noteClassLoader(ClassLoader loader) {}

@@ -111,16 +111,22 @@ final class Dormant implements ClassFileTransformer {
    *
    * @param allArguments the arguments of each copy so far, including this one. A further copy
    *     starts at once because a mistake in its arguments must keep all copies off
+   * @param retransforms whether classes that are loaded already get their hooks
    */
   static Dormant watch(
-      String arguments, Instrumentation instrumentation, List<String> allArguments) {
+      String arguments,
+      Instrumentation instrumentation,
+      List<String> allArguments,
+      boolean retransforms) {
     Dormant dormant = new Dormant(arguments, instrumentation, allArguments);
-    instrumentation.addTransformer(dormant, true);
+    instrumentation.addTransformer(dormant, retransforms);
     boolean awaitsWorker = dormant.awaitsWorker;
     if (dormant.names == null || dormant.hasMissedHookedClass()) {
       AwakeAgent agent = dormant.wakeUp();
-      if (agent != null) {
+      if (agent != null && retransforms) {
         agent.retransformLoadedClasses();
+      } else if (agent != null) {
+        agent.noteLoadedClasses();
       }
       // Ask the agent whether to watch for a service without a port: it has parsed all settings by
       // now, including a configuration file.

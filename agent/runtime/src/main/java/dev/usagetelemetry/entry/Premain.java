@@ -64,7 +64,7 @@ public final class Premain {
   public static void premain(String arguments, Instrumentation instrumentation) {
     if (ALL_ARGUMENTS.isEmpty()
         || !joinsEarlierCopy(arguments == null ? "" : arguments, instrumentation)) {
-      enter(arguments, instrumentation);
+      enter(arguments, instrumentation, true);
     }
   }
 
@@ -96,7 +96,7 @@ public final class Premain {
 
   /**
    * Called by the JVM when the jar is attached at run time: to start the agent or, if the arguments
-   * begin with "?", to answer the command line.
+   * begin with "?", to serve the command line.
    */
   public static void agentmain(String arguments, Instrumentation instrumentation) {
     String text = arguments == null ? "" : arguments;
@@ -107,16 +107,17 @@ public final class Premain {
       if (severalJars != null && severalJars.passToBrandedCopy(text)) {
         return;
       }
+      boolean isForPreview = text.equals(AwakeAgent.FOR_PREVIEW);
       // Arguments that begin with "?" come from a command such as status. Test that here, since the
       // class Question cannot be loaded if somebody has overwritten the jar.
-      if (text.startsWith("?")) {
+      if (text.startsWith("?") && !isForPreview) {
         Question.answer(text, ALL_ARGUMENTS, WATCHING);
       } else {
         LOADED_AT_RUN_TIME.add(text);
         for (Dormant earlier : WATCHING) {
           earlier.giveWayIfBrandIsIgnored();
         }
-        enter(arguments, instrumentation);
+        enter(isForPreview ? "optout=true" : arguments, instrumentation, !isForPreview);
       }
     } catch (Throwable unanswered) {
       // Swallow the error so that the host application sees nothing. A command line that has asked
@@ -137,11 +138,12 @@ public final class Premain {
     }
   }
 
-  private static void enter(String arguments, Instrumentation instrumentation) {
+  private static void enter(
+      String arguments, Instrumentation instrumentation, boolean retransforms) {
     try {
       ALL_ARGUMENTS.add(arguments == null ? "" : arguments);
       if (mayStart()) {
-        WATCHING.add(Dormant.watch(arguments, instrumentation, ALL_ARGUMENTS));
+        WATCHING.add(Dormant.watch(arguments, instrumentation, ALL_ARGUMENTS, retransforms));
       }
     } catch (Throwable failure) {
       SteppingAside.printFailure(failure);

@@ -61,6 +61,9 @@ public interface SignalReceiver {
    */
   default void woven(List<Hook> placed, List<Hook> unavailable) {}
 
+  /** Reports a class that gets none of its hooks, since it was loaded before a preview's agent. */
+  default void leftUnchanged(Class<?> loaded, List<Hook> hooks) {}
+
   /**
    * Reports a hook that was not placed although its method exists, because the hook would give
    * wrong results there. {@link #woven} lists it as unavailable too.

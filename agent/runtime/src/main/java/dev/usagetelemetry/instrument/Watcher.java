@@ -123,7 +123,7 @@ public final class Watcher implements AwakeAgent {
     }
   }
 
-  private List<Hook> hooks(String lines) {
+  private synchronized List<Hook> hooks(String lines) {
     var known = parsed.get(lines);
     if (known == null) {
       known = HookIndex.parse(lines);
@@ -204,8 +204,8 @@ public final class Watcher implements AwakeAgent {
 
   /**
    * Defines the class in {@code java.lang} by which the command line and other copies find the
-   * agent, for a service without a port, where no instrumentation does that. Returns whether this
-   * copy of the agent stays active.
+   * agent, for a service without a port or a preview, where no instrumentation does that. Returns
+   * whether this copy of the agent stays active.
    */
   private synchronized boolean defineDispatcher() {
     try {
@@ -258,6 +258,16 @@ public final class Watcher implements AwakeAgent {
     }
     if (refusal != null) {
       LogLine.EARLY_CLASS_NOT_HOOKED.withKindOf(refusal).print();
+    }
+  }
+
+  @Override
+  public void noteLoadedClasses() {
+    for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
+      var lines = lines(loaded.getName().replace('.', '/'));
+      if (lines != null && defineDispatcher()) {
+        receiver.leftUnchanged(loaded, hooks(lines));
+      }
     }
   }
 }

@@ -143,6 +143,11 @@ public record Hook(
     return effect == Effect.COUNT || effect == Effect.ADD;
   }
 
+  /** Returns whether this hook belongs to a counter or a set, which must see every call. */
+  public boolean accumulates() {
+    return counts() || effect == Effect.KEEP_ALL || effect == Effect.DROP;
+  }
+
   public boolean capturesConfiguration() {
     return meaning == Meaning.CONFIGURATION && effect == Effect.KEEP_ALL;
   }

@@ -14,7 +14,9 @@ public final class HookStates {
   }
 
   public String of(Hook hook) {
-    if (server.hasPlaced(hook) && hook.counts()) {
+    if (server.isTooLate(hook) && !server.hasFired(hook)) {
+      return "its " + Server.TOO_LATE;
+    } else if (server.hasPlaced(hook) && hook.counts()) {
       return "in place, and counts";
     } else if (server.hasPlaced(hook)) {
       var hasFired = server.hasFired(hook) || hasKeptEarlyObject(hook);

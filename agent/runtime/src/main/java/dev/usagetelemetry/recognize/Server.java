@@ -20,11 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Server {
 
+  static final String TOO_LATE = "class was loaded before the agent";
+
   private final String profile;
   private final CapturedObjects captured = new CapturedObjects();
   private final ServerRun run = captured.run();
 
   private final List<Hook> placed = new CopyOnWriteArrayList<>();
+
+  /** The hooks whose method is loaded: the placed ones, and those that came too late. */
+  private final List<Hook> matched = new CopyOnWriteArrayList<>();
+
+  /** The hooks whose class was loaded before the agent of a preview, and has stayed unchanged. */
+  private final List<Hook> tooLate = new CopyOnWriteArrayList<>();
 
   /**
    * The hooks whose class is loaded, but that could not be placed, usually because the class lacks
@@ -97,7 +105,29 @@ public final class Server {
       firstThread = new WeakReference<>(Thread.currentThread());
     }
     add(hook, placed);
+    add(hook, matched);
     inheritLoss(hook);
+  }
+
+  /**
+   * Records a hook whose class was loaded before the agent of a preview. The class still shows that
+   * the product is there, but a counter or a set with a place in it is unknown for good.
+   */
+  public void recordTooLate(Hook hook, boolean hasMethod) {
+    if (hasMethod) {
+      add(hook, matched);
+      add(hook, tooLate);
+    }
+    if (hook.accumulates()) {
+      captured.recordIncomplete(hook.slot(), "has a place whose " + TOO_LATE);
+    }
+    for (var other : placed) {
+      inheritLoss(other);
+    }
+  }
+
+  boolean isTooLate(Hook hook) {
+    return tooLate.contains(hook);
   }
 
   /**
@@ -131,6 +161,8 @@ public final class Server {
     for (var awaited : hook.awaitedSlots()) {
       if (captured.isIncomplete(awaited)) {
         recordLostPlace(hook, "waits for " + awaited + ", which " + captured.whyUnknown(awaited));
+      } else if (hook.accumulates() && haveSlot(tooLate, awaited)) {
+        captured.recordIncomplete(hook.slot(), "waits for " + awaited + ", whose " + TOO_LATE);
       }
     }
   }
@@ -151,19 +183,19 @@ public final class Server {
 
   /**
    * Returns whether a hook for the server's start could not be placed in its loaded class, and no
-   * such hook is in place.
+   * such hook has found its method.
    */
   public boolean cannotDetectStart() {
-    return lacksStartMethod() && !haveMeaning(placed, Hook.Meaning.STARTED);
+    return lacksStartMethod() && !haveMeaning(matched, Hook.Meaning.STARTED);
   }
 
   boolean lacksStartMethod() {
     return haveMeaning(missed, Hook.Meaning.STARTED);
   }
 
-  /** Returns whether a hook is in place that would signal the server's start. */
+  /** Returns whether a method is loaded that would signal the server's start. */
   boolean awaitsStart() {
-    for (var hook : placed) {
+    for (var hook : matched) {
       if (hook.meaning() == Hook.Meaning.STARTED && couldBeDue(hook)) {
         return true;
       }
@@ -172,11 +204,11 @@ public final class Server {
   }
 
   /**
-   * Returns false if a hook must come {@code after} another hook that is not in place so far, and
-   * otherwise true.
+   * Returns false if a hook must come {@code after} another hook whose method is not loaded so far,
+   * and otherwise true.
    */
   boolean couldBeDue(Hook hook) {
-    return hook.requiredSlot().isEmpty() || haveSlot(placed, hook.requiredSlot());
+    return hook.requiredSlot().isEmpty() || haveSlot(matched, hook.requiredSlot());
   }
 
   /**
@@ -218,9 +250,9 @@ public final class Server {
     return hasListened;
   }
 
-  /** Returns whether a hook is in place that would show that a short profile's product runs. */
+  /** Returns whether a method is loaded that would show that a short profile's product runs. */
   boolean mayBePresent() {
-    for (var hook : placed) {
+    for (var hook : matched) {
       if (hook.meaning() == Hook.Meaning.PRESENT && couldBeDue(hook)) {
         return true;
       }
@@ -276,12 +308,12 @@ public final class Server {
   }
 
   /**
-   * Returns whether a class of this product was instrumented, so that the server may be about to
+   * Returns whether a hooked method of this product is loaded, so that the server may be about to
    * start. Hooks for counters, for configurations, and those that must follow another hook do not
    * count.
    */
   boolean isSeen() {
-    for (var hook : placed) {
+    for (var hook : matched) {
       if (isOfThisProduct(hook) && hook.meaning() != Hook.Meaning.CONFIGURATION) {
         return true;
       }
@@ -308,7 +340,7 @@ public final class Server {
   }
 
   List<Hook> hooks() {
-    var all = new ArrayList<>(placed);
+    var all = new ArrayList<>(matched);
     all.addAll(missed);
     return all;
   }

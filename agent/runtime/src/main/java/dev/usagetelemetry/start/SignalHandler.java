@@ -87,6 +87,15 @@ final class SignalHandler implements SignalReceiver {
     }
   }
 
+  @Override
+  public void leftUnchanged(Class<?> loaded, List<Hook> hooks) {
+    var lacking = LoadedClassFile.hooksWithoutPlace(loaded, hooks);
+    for (var hook : hooks) {
+      server(hook).recordTooLate(hook, !hook.isIn(lacking));
+    }
+    woven(List.of(), lacking);
+  }
+
   /**
    * Records that a hook's method could not be instrumented. If the hook counts calls, its count
    * becomes unknown, unless the method only forwards to another that may be counted instead. Any
@@ -95,7 +104,7 @@ final class SignalHandler implements SignalReceiver {
   @Override
   public void refused(Hook hook, Placement.Refused why) {
     var server = server(hook);
-    var advice = why.advice(hook.point());
+    var advice = why.advice(hook);
     server.recordRefusal(hook, advice);
     if (why.obstacle() == Obstacle.REUSED_SLOT) {
       server.recordLostPlace(hook, "has no hook at the " + hook.describe() + ": " + advice);

@@ -8,6 +8,7 @@ import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.document.VendorFacts;
 import dev.usagetelemetry.cli.message.MessageSink;
+import dev.usagetelemetry.entry.AwakeAgent;
 import dev.usagetelemetry.expression.Absence;
 import java.io.File;
 import java.io.IOException;
@@ -48,7 +49,8 @@ public final class PreviewCommand extends Command {
       names = "--attach",
       description = {
         "Attaches the agent to a process that does not have it. It stays there, opted out, until"
-            + " the process ends. It has missed the server's start, so some fields are absent."
+            + " the process ends. It has missed the server's start and changes no loaded class, so"
+            + " some fields are absent."
       })
   private boolean attach;
 
@@ -91,8 +93,15 @@ public final class PreviewCommand extends Command {
   private JsonNode attached(Attachment process) throws IOException {
     err().println("Attaching the agent: it stays until that process ends, and sends nothing.");
     err().println("A JVM of Java 21 or newer also reports this on its standard error.");
-    process.attach("optout=true");
-    return process.ask("preview");
+    process.attach(AwakeAgent.FOR_PREVIEW);
+    var answer = process.ask("preview");
+    if (AskingCommand.isIn(AgentState.NO_AGENT, answer)) {
+      throw new Failed(
+          "nothing was attached: an older jar of the agent is on that process's class path, as after"
+              + " a command of an earlier release, and attaching that jar could break the server."
+              + " Restart the server with -javaagent, or use preview -- COMMAND.");
+    }
+    return answer;
   }
 
   private int show(JsonNode answer) {
