@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.reflect.Reflected;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
@@ -27,6 +28,27 @@ final class JulLogging implements LogRoute {
       return new LogCall.Disabled(logger);
     }
     return JulLine.of(logger, text);
+  }
+
+  /**
+   * Writes a text to the JDK's logger behind a façade, which would name the JDK's reflection as the
+   * source. Takes the façade's own logger, since a name has another logger in each of Tomcat's
+   * wars.
+   *
+   * @return false if the façade leads to another log, and nothing was written
+   */
+  static boolean writeBehind(Object facade, String text) throws ReflectiveOperationException {
+    var inner = facade;
+    while (inner != null && KnownCode.isOneOf(inner, KnownCode.ADAPTERS)) {
+      inner = Reflected.fieldOrNull(inner, "logger");
+    }
+    if (inner == null || !KnownCode.isA(inner, "java.util.logging.Logger")) {
+      return false;
+    }
+    var line = JulLine.of((Logger) inner, text);
+    // A profile may have named one of the server's own loggers.
+    line.record().setLoggerName(line.logger().getName());
+    return line.write();
   }
 
   /**

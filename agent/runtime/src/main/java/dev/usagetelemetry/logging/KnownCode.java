@@ -61,6 +61,14 @@ final class KnownCode {
           "writeOut",
           "writeToDestination");
 
+  /** The loggers of SLF4J and JBoss Logging that only pass texts to their field {@code logger}. */
+  static final List<String> ADAPTERS =
+      List.of(
+          ".JDK14LoggerAdapter",
+          "org.jboss.logging.JDKLogger",
+          "org.jboss.logging.Slf4jLocationAwareLogger",
+          "org.jboss.slf4j.JBossLoggerAdapter");
+
   private KnownCode() {}
 
   /**

@@ -61,13 +61,18 @@ final class LogChoice {
       try {
         // Inspect again after writing: that flushes the text, and only then does a stream show a
         // failure, or a lazily created file exist.
-        return log.call().write() ? inspect(log.call()) : Reach.NOBODY;
+        return write(log.call()) ? inspect(log.call()) : Reach.NOBODY;
       } catch (Throwable failure) {
         swallowed.note("logging", failure);
         routes.remove(log.route());
       }
     }
     return isAnyLoggerOff ? Reach.LOGGER_OFF : Reach.NOBODY;
+  }
+
+  private boolean write(LogCall call) throws ReflectiveOperationException {
+    var isAdapter = KnownCode.isOneOf(call.logger(), KnownCode.ADAPTERS);
+    return (isAdapter && JulLogging.writeBehind(call.logger(), text)) || call.write();
   }
 
   private @Nullable Candidate choose() {

@@ -21,6 +21,7 @@ final class JulProbe extends Handler implements AutoCloseable {
 
   final Logger logger = Logger.getLogger(LogRoute.LOGGER);
   final List<String> texts = new ArrayList<>();
+  final List<String> sources = new ArrayList<>();
   Runnable onPublish = () -> {};
 
   private final Path path;
@@ -42,6 +43,7 @@ final class JulProbe extends Handler implements AutoCloseable {
   @Override
   public void publish(LogRecord entry) {
     texts.add(new SimpleFormatter().formatMessage(entry));
+    sources.add(entry.getSourceClassName());
     onPublish.run();
   }
 

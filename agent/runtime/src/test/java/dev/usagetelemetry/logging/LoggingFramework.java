@@ -39,6 +39,8 @@ final class LoggingFramework implements AutoCloseable {
           "slf4j-api slf4j-reload4j reload4j",
           "slf4j-simple",
           "slf4j-api slf4j-simple",
+          "slf4j-jdk14",
+          "slf4j-api slf4j-jdk14",
           "slf4j-alone",
           "slf4j-api",
           "log4j1-bridge",

@@ -223,6 +223,20 @@ class ServerLogTest {
   }
 
   @Test
+  void a_facade_over_the_jdks_log_names_the_agent_as_the_source() throws Exception {
+    try (var slf4j = new LoggingFramework("slf4j-jdk14", folder).useSlf4j();
+        var jboss = new LoggingFramework("jboss", folder)) {
+      jboss.load("org.jboss.logging.Logger").getMethod("getLogger", String.class).invoke(null, "a");
+
+      assertThat(slf4j.log(new Slf4jLogging("")).write(TEXT)).isEqualTo(JulProbe.REACH);
+      assertThat(jboss.log(new JBossLogging()).write(TEXT)).isEqualTo(JulProbe.REACH);
+
+      assertThat(probe.texts).containsExactly(TEXT, TEXT);
+      assertThat(probe.sources).containsExactly("usage.telemetry", "usage.telemetry");
+    }
+  }
+
+  @Test
   void jdk_logging_gets_the_text_unchanged() {
     assertThat(jul().write(TEXT)).isEqualTo(JulProbe.REACH);
     assertThat(probe.texts).containsExactly(TEXT);
