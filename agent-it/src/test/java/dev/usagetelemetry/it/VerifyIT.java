@@ -8,6 +8,7 @@ import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.AgentJar;
+import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.SystemCalls;
 import dev.usagetelemetry.it.process.Wait;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code verify}: what an operator can see for themselves before they trust the agent. */
@@ -49,6 +51,62 @@ class VerifyIT {
     var result = verify(seconds -> tomcat.script("run").underAgentTool("verify", seconds));
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     assertThat(result.out()).contains("ok       standard error has no additional lines");
+  }
+
+  @Test
+  void needs_no_fourth_run_for_the_jdks_default_log_and_a_line_during_the_stop() throws Exception {
+    var result = verifyMoody("race", "crash");
+    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("6 of 6 checks passed.");
+  }
+
+  @Test
+  void passes_and_quotes_a_line_that_came_in_one_run_only() throws Exception {
+    var result = verifyMoody("warn", "nothing");
+    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    assertThat(result.out())
+        .containsPattern("ok +standard output .* 1 that came in only one .*: still catching up")
+        .contains("6 of 6 checks passed.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          warn      | warn    | FAILED   standard output has 1 additional lines, the first: still
+          throw     | throw   | additional lines, the first: java.lang.IllegalStateException
+          warn,halt | nothing | FAILED   exit status when asked to stop: 4; without the agent: 143
+          warn      | halt    | FAILED   exit status when asked to stop: 4; without the agent: 143
+          warn      | connect | FAILED   only with the agent, the process contacted
+          warn      | quit    | FAILED   the second run with the agent ended by itself
+          warn      | crash   | the command ended with status 3; nothing is verified
+          """)
+  void fails_for_what_happens_with_the_agent(String first, String second, String finding)
+      throws Exception {
+    var result = verifyMoody(first, second);
+    assertThat(result.out() + result.err()).contains(finding);
+    assertThat(result.exit()).isEqualTo(1);
+  }
+
+  /** Verifies a server that does these things in its first and its second start with the agent. */
+  private JavaCommand.Result verifyMoody(String first, String second) throws IOException {
+    var classes = ClientSources.compile(Built.jdk(), ".", "commands/Moody.java", directory);
+    var profile =
+        Files.writeString(
+            directory.resolve("moody.json"),
+            """
+            { "id": "moody", "product": "Moody",
+              "capture": { "server": { "on": "exit of Moody.open()", "means": "started" } },
+              "message": { "lanes": { "number": "3" } } }
+            """);
+    return verify(
+        seconds ->
+            new JavaCommand(directory)
+                .option("-Dfolder=" + Files.createTempDirectory(directory, "starts"))
+                .main(classes.toString(), "Moody", first, second)
+                .underAgentTool("verify", seconds)
+                .variable("USAGE_TELEMETRY_PROFILES", profile.toString()));
   }
 
   /** A check that cannot fail proves nothing. */
@@ -146,8 +204,8 @@ class VerifyIT {
   private static JavaCommand.Result repeatWhileItSays(String timeRanOut, VerifyCommand command)
       throws IOException {
     for (var seconds = 6; ; seconds *= 2) {
-      // The first run takes that time, and each of the other two up to three times as long.
-      var longest = Duration.ofSeconds(7L * seconds);
+      // The first run takes that time, and each of the others about three times as long at most.
+      var longest = Duration.ofSeconds(10L * seconds);
       var result =
           command.with("--seconds=" + seconds).waitingUpTo(Wait.TIMEOUT.plus(longest)).run();
       if (!result.err().contains(timeRanOut) || longest.compareTo(Wait.TIMEOUT) > 0) {

@@ -26,22 +26,16 @@ public final class Disclosure {
 
   private Disclosure() {}
 
-  /** Returns whether two lines are the disclosure's heading and its underline. */
-  public static boolean beginsWith(String first, String second) {
-    return first.equals(HEADING) && second.equals(RULE);
+  /**
+   * Returns whether three lines of a log hold the heading, its underline and the first sentence.
+   */
+  public static boolean beginsIn(String first, String second, String third) {
+    return first.contains(HEADING) && second.contains(RULE) && third.contains(DATA);
   }
 
-  /**
-   * Returns whether a line looks like part of the telemetry announcement that an operator sees
-   * after opting out.
-   */
-  public static boolean hasLine(String line) {
-    return line.equals(HEADING)
-        || line.equals(RULE)
-        || line.contains(" " + DATA)
-        || line.startsWith(OPTED_OUT)
-        || line.startsWith(NOT_SENT)
-        || line.startsWith(MORE);
+  /** Returns whether a line of a log holds one of the last two lines of an opted-out disclosure. */
+  public static boolean endsIn(String line) {
+    return line.contains(OPTED_OUT) || line.contains(NOT_SENT) || line.contains(MORE);
   }
 
   /**

@@ -1,87 +1,133 @@
 package dev.usagetelemetry.cli.server;
 
-import dev.usagetelemetry.consent.Disclosure;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
-/** Compares the output of a server with and without the agent, for the command {@code verify}. */
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Compares one stream of a server with and without the agent, for the command {@code verify}.
+ *
+ * <p>Lines are compared by their shape, in which a word counts only if it has no digit, and both
+ * runs without the agent have it. Any other word may be a time, a number or an id. The comparison
+ * therefore misses a new line that has the shape of one which only the first start prints.
+ */
 final class OutputComparison {
 
-  private OutputComparison() {}
+  /** Matches a word, a number with its separators, or a punctuation mark. */
+  private static final Pattern WORD = Pattern.compile("(?U)[\\w-]+([.,]\\d+)*+|\\S");
+
+  /** Matches a word from the name of one of the agent's threads or classes. */
+  private static final Pattern AGENT = Pattern.compile("(?i).*usage-?telemetry\\D*");
+
+  /** Finds a frame of a stack trace, even if the log has escaped the tab before it. */
+  private static final Pattern FRAME = Pattern.compile("(\\s|\\\\t)at [^\\s(]+\\.[^\\s.(]+\\(");
+
+  private final Set<String> steadyWords;
+  private final Set<String> knownShapes;
+  private final String option;
 
   /**
-   * Returns the lines that only the run with the agent has printed, ignoring the agent's own lines
-   * and differences in times and numbers.
+   * The lines that only runs with the agent have printed, apart from the agent's own texts.
    *
-   * @param ours the agent's messages, as its log shows them
+   * @param blamed those that came in each run, or name the agent's threads or classes
+   * @param byChance the others
+   */
+  record Differences(List<String> blamed, List<String> byChance) {}
+
+  /**
+   * Creates the comparison with the two runs without the agent.
+   *
    * @param option the JVM option that attached the agent, which many servers print
    */
-  static List<String> onlyIn(String with, String without, String ours, String option) {
-    Set<String> known = new HashSet<>();
-    without.lines().map(OutputComparison::normalize).forEach(known::add);
-    var only = new ArrayList<String>();
-    var lines = with.lines().toList();
-    for (var i = 0; i < lines.size(); i++) {
-      var line = lines.get(i);
-      if (!line.isBlank()
-          && !known.contains(normalize(line))
-          && !line.contains(option)
-          && !isOurs(line, ours)
-          && !isBeforeOurDisclosure(lines, i)) {
-        only.add(line);
+  OutputComparison(Printed first, Printed again, String option) {
+    var ofFirst = first.lines().stream().flatMap(OutputComparison::words).collect(toSet());
+    this.steadyWords =
+        again.lines().stream()
+            .flatMap(OutputComparison::words)
+            .filter(word -> ofFirst.contains(word) && word.chars().noneMatch(Character::isDigit))
+            .collect(toSet());
+    this.knownShapes =
+        shapes(Stream.concat(first.lines().stream(), again.lines().stream()).toList());
+    this.option = option;
+  }
+
+  boolean findsLinesIn(Printed run) {
+    return !additionalLines(run).isEmpty();
+  }
+
+  /** Compares the runs with the agent, of which there are one or two. */
+  Differences with(List<Printed> runs) {
+    var additional = runs.stream().map(this::additionalLines).toList();
+    var shapesByRun = additional.stream().map(this::shapes).toList();
+    var found = new Differences(new ArrayList<>(), new ArrayList<>());
+    for (var run = 0; run < runs.size(); run++) {
+      for (var line : additional.get(run)) {
+        var shape = shape(line);
+        if (!shapesByRun.stream().allMatch(shapes -> shapes.contains(shape))) {
+          (namesAgent(line) ? found.blamed() : found.byChance()).add(line);
+        } else if (run == 0) {
+          found.blamed().add(line);
+        }
       }
     }
-    return only;
+    return found;
   }
 
   /**
-   * Returns whether this line is the log's prefix (time, level and logger) for the agent's
-   * disclosure, which begins on the next line. It looks only for "telemetry", because a pattern
-   * such as {@code %c{1}} shortens the logger's name.
+   * Returns the lines of one run that the agent may have caused. A server's shutdown hook races
+   * with that of its log, so most lines after the request to stop prove nothing.
    */
-  private static boolean isBeforeOurDisclosure(List<String> lines, int index) {
-    return index + 2 < lines.size()
-        && lines.get(index).toLowerCase(Locale.ROOT).contains("telemetry")
-        && Disclosure.beginsWith(lines.get(index + 1).strip(), lines.get(index + 2).strip());
+  private List<String> additionalLines(Printed run) {
+    var lines = run.lines();
+    var own = OwnTexts.in(lines);
+    // If the agent's first text has come after the request, a pipe has held back earlier lines too.
+    var beforeStop = own.nextSetBit(0) >= run.beforeStop() ? lines.size() : run.beforeStop();
+    var additional = new ArrayList<String>();
+    for (var i = own.nextClearBit(0); i < lines.size(); i = own.nextClearBit(i + 1)) {
+      var line = lines.get(i);
+      if (!line.isBlank()
+          && !line.contains(option)
+          && !line.contains(TrialSettings.TOOL_OPTIONS)
+          && !knownShapes.contains(shape(line))
+          && (i < beforeStop || namesAgent(line) || isInStackTrace(lines, i))) {
+        additional.add(line);
+      }
+    }
+    return additional;
   }
 
-  /**
-   * Returns whether the agent or its JVM option seems to have caused a line of the server's output.
-   * It searches the whole line, because Jetty's log joins several lines into one.
-   */
-  private static boolean isOurs(String line, String ours) {
-    var bare = line.strip();
-    return bare.contains("JAVA_TOOL_OPTIONS")
-        || bare.contains("sage telemetry")
-        || bare.contains("sage.telemetry")
-        || bare.contains("usage-telemetry")
-        || Disclosure.hasLine(bare)
-        || ours.contains(bare)
-        || isOfAMessage(bare, ours);
+  /** Returns whether a line is a frame, or the exception above a frame. */
+  private static boolean isInStackTrace(List<String> lines, int index) {
+    return lines.subList(index, Math.min(index + 2, lines.size())).stream()
+        .anyMatch(FRAME.asPredicate());
   }
 
-  /**
-   * Returns whether a line looks like a field of the agent's messages in {@code ours}. A run's last
-   * message may be half printed and missing from the ledger, but has the same fields as earlier
-   * ones.
-   */
-  private static boolean isOfAMessage(String bare, String ours) {
-    return bare.startsWith("\"") && normalize(ours).contains(normalize(bare.replaceAll(",$", "")));
+  private boolean namesAgent(String line) {
+    return words(line).anyMatch(this::isNameOfAgent);
   }
 
-  /**
-   * Replaces times, numbers and ids in a line with a placeholder, because they differ between any
-   * two runs.
-   */
-  private static String normalize(String line) {
-    return line.replaceAll("0x[0-9a-fA-F]+|@[0-9a-f]{4,}", "#")
-        .replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "#")
-        .replaceAll(
-            "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun)\\b",
-            "#")
-        .replaceAll("[0-9]{1,3}(?:[,.][0-9]{3})+|[0-9]+", "#");
+  /** A word that the server also prints without the agent is a name of its own, as of a folder. */
+  private boolean isNameOfAgent(String word) {
+    return !steadyWords.contains(word) && AGENT.matcher(word).matches();
+  }
+
+  private Set<String> shapes(List<String> lines) {
+    return lines.stream().map(this::shape).collect(toSet());
+  }
+
+  private String shape(String line) {
+    return words(line)
+        .map(word -> steadyWords.contains(word) || isNameOfAgent(word) ? word : "0")
+        .collect(joining(" "));
+  }
+
+  private static Stream<String> words(String line) {
+    return WORD.matcher(line).results().map(MatchResult::group);
   }
 }

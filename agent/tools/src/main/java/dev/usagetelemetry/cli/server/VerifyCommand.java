@@ -3,17 +3,17 @@ package dev.usagetelemetry.cli.server;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.OwnJar;
 import dev.usagetelemetry.cli.Progress;
-import dev.usagetelemetry.cli.message.MessageSink;
 import dev.usagetelemetry.schedule.CycleOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The command {@code verify}, which tests that an opted-out agent does not affect a server. It runs
  * the server without the agent, with it, and without it again. The third run is needed because a
- * server may print some lines only at its first start.
+ * server may print some lines only at its first start. If lines remain that may have come by
+ * chance, a fourth run has the agent again.
  */
 @picocli.CommandLine.Command(
     name = "verify",
@@ -49,7 +50,7 @@ public final class VerifyCommand extends Command {
       paramLabel = "N",
       defaultValue = "20",
       description =
-          "How long each of the three runs lasts. The run with the agent can take three times as"
+          "How long each run lasts. A run with the agent can take three times as"
               + " long, until a server has started. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
@@ -79,52 +80,50 @@ public final class VerifyCommand extends Command {
     Progress.show("Running without the agent");
     var first = runs.without("without", false, time);
     Progress.show("Running with the agent, opted out");
-    var with = runs.with(SPED_UP, strace, time);
-    // Give this last run the same tracing and duration as the run with the agent: some servers log
+    var with = new ArrayList<>(List.of(runs.with("with", SPED_UP, strace, time)));
+    var messages = new ArrayList<>(messages(ledger));
+    // Give later runs the same tracing and duration as the run with the agent: some servers log
     // warnings when strace slows them down.
+    var runTime = with.get(0).runTime();
     Progress.show("Running without the agent again");
-    var again = runs.without("without-again", strace, with.runTime());
+    var again = runs.without("without-again", strace, runTime);
+    var isComparable = !first.hadAgent() && !again.hadAgent();
+    var out = new OutputComparison(first.out(), again.out(), OwnJar.option());
+    var err = new OutputComparison(first.err(), again.err(), OwnJar.option());
+    if (isComparable
+        && (out.findsLinesIn(with.get(0).out()) || err.findsLinesIn(with.get(0).err()))) {
+      Progress.show("Running with the agent again, since a line may have come by chance");
+      var secondLedger = folder.resolve("ledger-again.json");
+      with.add(runs.withLedger(secondLedger).with("with-again", SPED_UP, strace, runTime));
+      messages.addAll(messages(secondLedger));
+    }
     Progress.done();
 
-    var messages = messages(ledger);
     checkNothingSent(messages);
     checkConnections(strace, with, again);
-    if (first.hadAgent() || again.hadAgent()) {
+    if (isComparable) {
+      checkOutput(
+          "standard output",
+          "those of the agent in the server's log",
+          out.with(with.stream().map(WatchedRun::out).toList()));
+      checkOutput(
+          "standard error",
+          "the disclosure and the agent's option",
+          err.with(with.stream().map(WatchedRun::err).toList()));
+      var without = first.shutdownTime().compareTo(again.shutdownTime()) > 0 ? first : again;
+      checkExit(with, without);
+      checkShutdownTime(with, without);
+    } else {
       report.addSkipped(
           "a run without any agent, to compare the output and the stop with: the command or your"
               + " JAVA_TOOL_OPTIONS attaches one, so all three runs had it, opted out");
-    } else {
-      compare(with, first, again, printed(messages));
     }
     out().println(json ? report.json(folder) : report.text(command, folder));
     return report.hasFailures() ? FAILURE : SUCCESS;
   }
 
-  private void compare(WatchedRun with, WatchedRun first, WatchedRun again, String printed)
-      throws IOException {
-    checkOutput(
-        "standard output",
-        "those of the agent in the server's log",
-        with.out(),
-        first.out() + "\n" + again.out(),
-        printed);
-    checkOutput(
-        "standard error",
-        "the disclosure and the agent's option",
-        with.err(),
-        first.err() + "\n" + again.err(),
-        printed);
-    checkShutdown(with, first, again);
-  }
-
   private static List<JsonNode> messages(Path ledger) throws IOException {
     return Files.readAllLines(ledger).stream().map(JsonMapper.shared()::readTree).toList();
-  }
-
-  private static String printed(List<JsonNode> messages) {
-    return messages.stream()
-        .map(entry -> MessageSink.indented(entry.at("/message")))
-        .collect(Collectors.joining("\n"));
   }
 
   private void checkNothingSent(List<JsonNode> messages) {
@@ -140,55 +139,75 @@ public final class VerifyCommand extends Command {
 
   /**
    * Checks that the agent's threads have made no network call; skipped without strace. An address
-   * that only the run with the agent has contacted also fails, because the agent's code could run
-   * on a server's thread.
+   * that only a run with the agent has contacted also fails, because the agent's code could run on
+   * a server's thread.
    */
-  private void checkConnections(boolean strace, WatchedRun with, WatchedRun again)
+  private void checkConnections(boolean strace, List<WatchedRun> with, WatchedRun again)
       throws IOException {
     if (!strace) {
       report.addSkipped("connections and name lookups: strace is not available");
       return;
     }
-    var calls = with.calls();
-    var only = new TreeSet<>(calls.contacted());
+    var only = new TreeSet<String>();
+    var isAgentQuiet = true;
+    var seen = 0;
+    for (var run : with) {
+      var calls = run.calls();
+      only.addAll(calls.contacted());
+      isAgentQuiet &= calls.agentCalls().isEmpty();
+      seen += calls.all().size();
+    }
     only.removeAll(again.calls().contacted());
     report.addCheck(
-        calls.agentCalls().isEmpty() && only.isEmpty(),
+        isAgentQuiet && only.isEmpty(),
         only.isEmpty()
             ? "no thread of the agent opened a connection, sent data or looked up a name ("
-                + calls.all().size()
+                + seen
                 + " such calls by the server were seen)"
             : "only with the agent, the process contacted " + String.join(", ", only));
   }
 
   /**
-   * Adds a check to the report, which fails if only the run with the agent has printed a line that
-   * is not the agent's own.
+   * Adds the check of one stream to the report.
    *
    * @param expected describes the agent's lines that are allowed in this stream
    */
-  private void checkOutput(
-      String stream, String expected, String with, String without, String messages)
-      throws IOException {
-    var only = OutputComparison.onlyIn(with, without, messages, OwnJar.option());
-    report.addCheck(
-        only.isEmpty(),
-        only.isEmpty()
-            ? stream + " has no additional lines, except " + expected
-            : stream + " has " + only.size() + " additional lines, the first: " + only.get(0));
+  private void checkOutput(String stream, String expected, OutputComparison.Differences found) {
+    if (!found.blamed().isEmpty()) {
+      report.addCheck(false, stream + " has " + firstOf(found.blamed(), "additional lines"));
+      return;
+    }
+    var once =
+        found.byChance().isEmpty()
+            ? ""
+            : ", and "
+                + firstOf(found.byChance(), "that came in only one of two runs with the agent");
+    report.addCheck(true, stream + " has no additional lines, except " + expected + once);
   }
 
-  private void checkShutdown(WatchedRun with, WatchedRun first, WatchedRun again) {
-    var without = first.shutdownTime().compareTo(again.shutdownTime()) > 0 ? first : again;
+  private static String firstOf(List<String> lines, String what) {
+    return lines.size() + " " + what + ", the first: " + lines.get(0);
+  }
+
+  /** A second run that ends early must fail with any status, since it may have lost lines. */
+  private void checkExit(List<WatchedRun> with, WatchedRun without) {
+    var last = with.get(with.size() - 1);
+    if (last.endedEarly() && !with.get(0).endedEarly()) {
+      report.addCheck(
+          false, "the second run with the agent ended by itself, with exit status " + last.exit());
+      return;
+    }
+    var exit = with.get(0).exit() == without.exit() ? last.exit() : with.get(0).exit();
     report.addCheck(
-        with.exit() == without.exit(),
-        "exit status when asked to stop: "
-            + with.exit()
-            + "; without the agent: "
-            + without.exit());
+        exit == without.exit(),
+        "exit status when asked to stop: " + exit + "; without the agent: " + without.exit());
+  }
+
+  private void checkShutdownTime(List<WatchedRun> with, WatchedRun without) {
+    var longest = Collections.max(with.stream().map(WatchedRun::shutdownTime).toList());
     report.addCheck(
-        with.shutdownTime().minus(without.shutdownTime()).compareTo(Duration.ofSeconds(2)) < 0,
+        longest.minus(without.shutdownTime()).compareTo(Duration.ofSeconds(2)) < 0,
         "time to stop: %s ms; without the agent: %s ms"
-            .formatted(with.shutdownTime().toMillis(), without.shutdownTime().toMillis()));
+            .formatted(longest.toMillis(), without.shutdownTime().toMillis()));
   }
 }

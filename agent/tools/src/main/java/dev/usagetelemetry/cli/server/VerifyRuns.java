@@ -27,6 +27,11 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
         throws IOException, InterruptedException;
   }
 
+  /** Returns runs with another ledger, so that an earlier run's message does not count for them. */
+  VerifyRuns withLedger(Path ledger) {
+    return new VerifyRuns(trial, new TrialSettings(settings.agent(), ledger), folder);
+  }
+
   /**
    * Runs the user's command without adding the agent. It is still opted out, because it may attach
    * an agent of its own.
@@ -46,12 +51,12 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
    * @param calls whether to trace its network calls with strace
    * @throws Command.Failed if no message comes
    */
-  WatchedRun with(Map<String, String> variables, boolean calls, Duration time)
+  WatchedRun with(String name, Map<String, String> variables, boolean calls, Duration time)
       throws IOException, InterruptedException {
     var all = new HashMap<>(settings.variables());
     all.putAll(variables);
     return run(
-        "with",
+        name,
         all,
         calls,
         (process, search) -> {
@@ -59,7 +64,7 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
           process.letRunUntil(() -> isDecided(search), time.multipliedBy(3));
           var waited = Duration.ofNanos(System.nanoTime() - begin);
           if (!settings.hasMessage()) {
-            throw noMessage(process, search, waited);
+            throw noMessage(name, process, search, waited);
           }
           letRun(process, search, time.minus(waited));
         });
@@ -84,7 +89,8 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
     }
   }
 
-  private Command.Failed noMessage(StartedCommand process, ServerSearch search, Duration waited)
+  private Command.Failed noMessage(
+      String name, StartedCommand process, ServerSearch search, Duration waited)
       throws IOException {
     var cause = search.cause();
     if (cause.isPresent()) {
@@ -95,7 +101,7 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
         ? failed(unseen, "\nIf the server needs longer to start, allow more time with --seconds.")
         : failed(
             unseen + ", and the command ended" + process.describeFailure(),
-            Hints.ofEarlyEnd(trial.command(), folder.resolve("with").resolve("err.txt"))
+            Hints.ofEarlyEnd(trial.command(), folder.resolve(name).resolve("err.txt"))
                 + (trial.command().isJava() ? "" : FOREGROUND));
   }
 
@@ -112,25 +118,38 @@ record VerifyRuns(Trial trial, TrialSettings settings, Path folder) {
       line.addAll(SystemCallLog.command(own.resolve("calls.txt")));
     }
     line.addAll(trial.command().words());
-    var builder =
-        new ProcessBuilder(line)
-            .redirectOutput(own.resolve("out.txt").toFile())
-            .redirectError(own.resolve("err.txt").toFile());
+    var out = own.resolve("out.txt");
+    var err = own.resolve("err.txt");
+    var builder = new ProcessBuilder(line).redirectOutput(out.toFile()).redirectError(err.toFile());
     builder.environment().putAll(variables);
     var process = trial.start(builder);
     var search = new ServerSearch(process, settings, ServerSearch.Way.LEDGER);
     var begin = System.nanoTime();
     Duration lasted;
+    boolean endedEarly;
+    long outBytes;
+    long errBytes;
     StartedCommand.Ended ended;
     try {
       watch.letRun(process, search);
       lasted = Duration.ofNanos(System.nanoTime() - begin);
+      endedEarly = !process.isAlive();
+      outBytes = Files.size(out);
+      errBytes = Files.size(err);
     } finally {
       ended = calls ? process.endDescendants() : process.end();
     }
     if (trial.hasLeftProcesses()) {
       throw failed("the command cannot be stopped", "");
     }
-    return new WatchedRun(own, lasted, ended.took(), ended.exit(), search.hasSeenAgent());
+    return new WatchedRun(
+        own,
+        Printed.read(out, outBytes),
+        Printed.read(err, errBytes),
+        lasted,
+        endedEarly,
+        ended.took(),
+        ended.exit(),
+        search.hasSeenAgent());
   }
 }

@@ -3,67 +3,194 @@ package dev.usagetelemetry.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.SimpleFormatter;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputComparisonTest {
 
   private static final String OPTION = "-javaagent:/opt/usage-telemetry-agent.jar";
 
-  @Test
-  void ignores_times_durations_and_identity_hashes() {
-    assertThat(onlyIn("12:00:01 up after 3 ms @1a2b3c4d\n", "11:59:00 up after 27 ms @5e6f7a8b\n"))
+  private static final String DISCLOSURE =
+      """
+
+      Telemetry
+      ---------
+      Example Ltd collects usage data about Shop to improve your experience.
+      You have opted out by setting USAGE_TELEMETRY_OPTOUT: nothing is sent.
+      For more information, see https://example.com/telemetry""";
+
+  private static final String MESSAGE =
+      """
+      Usage telemetry, not sent, since you have opted out by setting USAGE_TELEMETRY_OPTOUT:
+      {
+        "version": "1.2.0",
+        "jobs": {
+          "count": 7
+        },
+        "gossip": {}
+      }""";
+
+  private static final String NOTE = "Usage telemetry: this message has no version.";
+
+  private static final String TRACE =
+      """
+      java.lang.IllegalStateException: cannot close
+      \tat shop.Store.close(Store.java:12)
+      """;
+
+  /** Each function returns what a log prints for one of the agent's texts. */
+  static Stream<UnaryOperator<String>> logs() {
+    return Stream.of(
+        text -> text + "\n",
+        OutputComparisonTest::inTheJdksFormat,
+        text -> "2027-01-04 12:00:01 INFO " + text + "\n",
+        text -> "5123 [usage-telemetry] INFO  telemetry  - " + text + " (Caller.java:7)\n",
+        text -> "12:00:01 [usage-telemetry] u.telemetry\nINFO: " + text + "\n",
+        text -> "INFO " + text + "\n  by usage-telemetry at 12:00:01\n",
+        text -> "INFO :usage-telemetry: " + text.replace("\n", "|") + "\n",
+        text -> "{\"text\":\"" + text.replace("\"", "\\\"").replace("\n", "\\n") + "\"}\n",
+        text -> (text + "\n").replaceAll("(?m)^", "[node-a] "));
+  }
+
+  private static String inTheJdksFormat(String text) {
+    var entry = new LogRecord(Level.INFO, text);
+    entry.setSourceClassName("usage.telemetry");
+    entry.setSourceMethodName("info");
+    return new SimpleFormatter().format(entry);
+  }
+
+  @ParameterizedTest
+  @MethodSource("logs")
+  void finds_the_servers_lines_between_the_agents_texts_in_any_log(UnaryOperator<String> log) {
+    var lines =
+        List.of(
+            "WARN the cache is off",
+            "WARN [usage-telemetry] the pool is empty",
+            "{\"level\": \"WARN\", \"text\": \"slow\"}",
+            "For more information, see the log");
+    var with =
+        (lines.get(0) + "\n" + log.apply(DISCLOSURE))
+            + (lines.get(1) + "\n" + log.apply(MESSAGE))
+            + (lines.get(2) + "\n" + log.apply(NOTE))
+            + lines.get(3);
+
+    assertThat(additional(with, "up\n")).isEqualTo(lines);
+    assertThat(additional(log.apply(DISCLOSURE) + log.apply(MESSAGE) + log.apply(NOTE), "up\n"))
         .isEmpty();
   }
 
   @Test
-  void ignores_the_agents_output_and_its_jvm_option() {
-    var with =
-        """
-        Telemetry
-        ---------
-        You have opted out by setting X: nothing is sent.
-        INFO :u.telemetry: |Telemetry|---------|Y collects usage data about X
-        Command line argument: -javaagent:/opt/usage-telemetry-agent.jar
-        Picked up JAVA_TOOL_OPTIONS: -javaagent:/opt/usage-telemetry-agent.jar
-          "count": 7
-        up
-        """;
-    assertThat(onlyIn(with, "up\n")).isEmpty();
+  void finds_a_warning_of_the_agents_reader_although_it_precedes_every_text() {
+    var warning = "WARN [usage-telemetry-reader] the pool is empty";
+    var with = String.join("\n", warning, DISCLOSURE, warning, MESSAGE);
+
+    assertThat(additional(with, "up\n")).containsExactly(warning, warning);
   }
 
   @Test
-  void ignores_a_partly_printed_message() {
-    assertThat(onlyIn("\"count\": 19,\n\"count\": 2\n\"cou\n", "up\n")).isEmpty();
-    assertThat(onlyIn("\"counter\": 19\n", "up\n")).hasSize(1);
+  void ignores_a_message_that_lacks_its_beginning_or_its_end() {
+    var tail = MESSAGE.substring(MESSAGE.indexOf("sion"));
+    assertThat(additional("INFO usage.telemetry: " + tail, "up\n")).isEmpty();
+    assertThat(additional(MESSAGE.substring(0, MESSAGE.indexOf("unt")), "up\n")).isEmpty();
   }
 
   @Test
-  void recognizes_the_disclosure_under_a_shortened_logger_name() {
-    var with =
-        """
-        5123 [main] INFO  telemetry  -\s
-        Telemetry
-        ---------
-        Y collects usage data about Moquette to improve your experience.
-        up
-        """;
-    assertThat(onlyIn(with, "up\n")).isEmpty();
-    assertThat(onlyIn("INFO telemetry - on\nTelemetry is on\n---------\n", "up\n"))
-        .containsExactly("INFO telemetry - on", "Telemetry is on");
-  }
-
-  /** Tomcat logs durations this way, with a comma from one second on. */
-  @Test
-  void treats_a_number_with_separators_as_one_number() {
-    assertThat(onlyIn("done in [2,237] ms\n", "done in [937] ms\n")).isEmpty();
+  void ignores_the_agents_jvm_option() {
+    var with = "Picked up JAVA_TOOL_OPTIONS: " + OPTION + "\nCommand line argument: " + OPTION;
+    assertThat(additional(with, "up\n")).isEmpty();
   }
 
   @Test
-  void returns_a_line_of_only_one_run_unchanged() {
-    assertThat(onlyIn("up\nsomething is slow 7\n", "up\n")).containsExactly("something is slow 7");
+  void does_not_take_the_servers_own_telemetry_for_the_disclosure() {
+    assertThat(additional("INFO on\nTelemetry\n---------\nis on\n", "up\n")).hasSize(4);
   }
 
-  private static List<String> onlyIn(String with, String without) {
-    return OutputComparison.onlyIn(with, without, "{\n  \"count\": 7\n}", OPTION);
+  @Test
+  void ignores_times_numbers_and_ids() {
+    var comparison =
+        new OutputComparison(
+            printed("Jan 31 up in 6.145 s, [937] ms @1a2b3c4d id=ZkQxWvuTs_rPo"),
+            printed("Feb 01 up in 7 s, [12] ms @5e6f id=x-Yab"),
+            OPTION);
+
+    assertThat(comparison.findsLinesIn(printed("Jan 31 up in 5.28 s, [2,237] ms @abcdef id=bQ")))
+        .isFalse();
+  }
+
+  @Test
+  void finds_a_changed_word() {
+    assertThat(additional("Degraded in 4 s\n", "Started in 5 s\n"))
+        .containsExactly("Degraded in 4 s");
+  }
+
+  @Test
+  void blames_only_a_line_that_comes_in_both_runs() {
+    var found =
+        compare("up\n", printed("slow for 3 s\ncatching up"), printed("slow for 12 s\nidle"));
+
+    assertThat(found.blamed()).containsExactly("slow for 3 s");
+    assertThat(found.byChance()).containsExactly("catching up", "idle");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[usage-telemetry] up",
+        "[usage-telemetry-reader] up",
+        "called by dev.usagetelemetry.reflect.Members",
+        "cannot find java.lang.UsageTelemetryDispatcher"
+      })
+  void blames_a_line_that_names_the_agent_in_either_run_and_at_any_time(String line) {
+    var without = "[pool-1] up\n";
+    assertThat(compare(without, printed(line), printed("")).blamed()).containsExactly(line);
+    assertThat(compare(without, printed(""), stoppedAfter("", line)).blamed())
+        .containsExactly(line);
+  }
+
+  @Test
+  void does_not_take_the_servers_folder_for_a_name_of_the_agent() {
+    var without = "home is /opt/usage-telemetry/shop\n";
+    var found =
+        compare(without, printed(without + "/opt/usage-telemetry is busy"), printed(without));
+
+    assertThat(found.blamed()).isEmpty();
+  }
+
+  @Test
+  void counts_only_stack_traces_after_the_request_to_stop() {
+    var run = stoppedAfter(MESSAGE, "running the shutdown hook\n" + TRACE + "closed");
+
+    assertThat(compare("up\n", run, run).blamed()).isEqualTo(TRACE.lines().toList());
+  }
+
+  @Test
+  void counts_all_lines_if_a_pipe_has_held_back_the_agents_texts() {
+    var run = stoppedAfter("up", "the cache is off\n" + MESSAGE);
+
+    assertThat(compare("up\n", run, run).blamed()).containsExactly("the cache is off");
+  }
+
+  private static List<String> additional(String with, String without) {
+    return compare(without, printed(with)).blamed();
+  }
+
+  private static OutputComparison.Differences compare(String without, Printed... with) {
+    return new OutputComparison(printed(without), printed(without), OPTION).with(List.of(with));
+  }
+
+  private static Printed printed(String text) {
+    return stoppedAfter(text, "");
+  }
+
+  private static Printed stoppedAfter(String before, String after) {
+    return new Printed(
+        Stream.concat(before.lines(), after.lines()).toList(), (int) before.lines().count());
   }
 }

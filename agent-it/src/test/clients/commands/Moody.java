@@ -1,0 +1,51 @@
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.logging.Logger;
+
+/**
+ * A server with the JDK's default log. Its two arguments list what it does in its first and in its
+ * second start with the agent.
+ */
+public class Moody {
+  private static final Logger LOG = Logger.getLogger("moody");
+
+  void open() {
+    LOG.info("serves");
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    var does = List.<String>of();
+    var folder = Path.of(System.getProperty("folder"));
+    if (String.valueOf(System.getenv("JAVA_TOOL_OPTIONS")).contains("-javaagent")) {
+      var started = folder.resolve("started");
+      does = List.of(arguments[Files.exists(started) ? 1 : 0].split(",", -1));
+      Files.writeString(started, "");
+    }
+    if (does.contains("crash")) System.exit(3);
+    if (does.contains("warn")) System.out.println("still catching up");
+    if (does.contains("connect")) {
+      try (var own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        new Socket(own.getInetAddress(), own.getLocalPort()).close();
+      }
+    }
+    var atStop = does;
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(atStop)));
+    var server = new Moody();
+    server.open();
+    while (!does.contains("quit")
+        || Path.of(System.getenv("USAGE_TELEMETRY_LEDGER")).toFile().length() == 0) {
+      Thread.sleep(10);
+    }
+    System.exit(143);
+  }
+
+  private static void stop(List<String> does) {
+    if (does.contains("race")) System.out.println("running the shutdown hook");
+    if (does.contains("throw")) new IllegalStateException("cannot close").printStackTrace();
+    if (does.contains("halt")) Runtime.getRuntime().halt(4);
+  }
+}
