@@ -101,6 +101,17 @@ class GateTest {
         .containsEntry("Other", 1L);
   }
 
+  @Test
+  void texts_that_share_a_token_add_up() {
+    var part =
+        part(
+            """
+            { "tally": "server['stores']", "of": { "a": "First", "b": "First" }, "else": "Other" }
+            """);
+    assertThat(((MessagePart.Tally) part.orElseThrow()).counts())
+        .isEqualTo(Map.of("First", 3L, "Other", 4L));
+  }
+
   private static final Map<String, Object> SERVER =
       Map.ofEntries(
           Map.entry("n", -3),
@@ -112,6 +123,7 @@ class GateTest {
           Map.entry("word", "up"),
           Map.entry("other", "sideways"),
           Map.entry("list", List.of("a", "b")),
+          Map.entry("stores", List.of("a", "a", "b", "x", "x", "y", "z")),
           Map.entry("path", "/secret/path"),
           Map.entry(
               "members",
