@@ -1,5 +1,4 @@
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +27,7 @@ public class Moody {
     if (does.contains("crash")) System.exit(3);
     if (does.contains("warn")) System.out.println("still catching up");
     if (does.contains("connect")) {
-      try (var own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        new Socket(own.getInetAddress(), own.getLocalPort()).close();
-      }
+      new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(does.get(1))).close();
     }
     var atStop = does;
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(atStop)));

@@ -113,7 +113,8 @@ class AttachedPreviewIT {
   @Test
   void an_agent_that_is_loaded_in_another_way_hooks_the_loaded_classes() throws Exception {
     try (var mill = mill()) {
-      mill.tool("jcmd", "JVMTI.agent_load", Built.agent().toString(), "\"optout=true\"");
+      var jar = Built.agent().toString();
+      mill.tool("jcmd", mill.pidOfJvm(), "JVMTI.agent_load", jar, "\"optout=true\"");
 
       assertThat(valuesAfterWork(mill))
           .hasToString("{\"lanes\":3,\"ground\":2,\"sacks\":1,\"filled\":2,\"filledWhileOpen\":2}");

@@ -78,7 +78,6 @@ class VerifyIT {
           throw     | throw   | additional lines, the first: java.lang.IllegalStateException
           warn,halt | nothing | FAILED   exit status when asked to stop: 4; without the agent: 143
           warn      | halt    | FAILED   exit status when asked to stop: 4; without the agent: 143
-          warn      | connect | FAILED   only with the agent, the process contacted
           warn      | quit    | FAILED   the second run with the agent ended by itself
           warn      | crash   | the command ended with status 3; nothing is verified
           """)
@@ -87,6 +86,15 @@ class VerifyIT {
     var result = verifyMoody(first, second);
     assertThat(result.out() + result.err()).contains(finding);
     assertThat(result.exit()).isEqualTo(1);
+  }
+
+  @Test
+  void fails_for_a_connection_in_the_fourth_run() throws Exception {
+    try (var listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      var result = verifyMoody("warn", "connect," + listening.getLocalPort());
+      assertThat(result.out()).contains("FAILED   only with the agent, the process contacted ");
+      assertThat(result.exit()).isEqualTo(1);
+    }
   }
 
   /** Verifies a server that does these things in its first and its second start with the agent. */
