@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.usagetelemetry</groupId>
     <artifactId>usage-telemetry-collector-parent</artifactId>
-    <version>1.6.0</version>
+    <version>1.6.1</version>
     <relativePath>../parent</relativePath>
   </parent>
 
