@@ -37,6 +37,7 @@ public class Moody {
         || Path.of(System.getenv("USAGE_TELEMETRY_LEDGER")).toFile().length() == 0) {
       Thread.sleep(10);
     }
+    // This is also the status after a request to stop.
     System.exit(143);
   }
 

@@ -200,7 +200,8 @@ class ReleasedKeysIT {
         "1.5.0",
         "1.5.1",
         "1.5.2",
-        "1.6.0"
+        "1.6.0",
+        "1.6.1"
       })
   void the_maven_plugin_has_the_same_goals_and_parameters(String release) throws Exception {
     try (var jar = FileSystems.newFileSystem(Built.mavenPlugin())) {

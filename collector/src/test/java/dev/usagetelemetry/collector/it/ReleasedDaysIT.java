@@ -44,7 +44,7 @@ class ReleasedDaysIT {
 
   /** These counted the nodes that are counted now, so each of their figures stays. */
   private static final Set<String> SAME_NODES =
-      Set.of("1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.5.1", "1.5.2", "1.6.0");
+      Set.of("1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.5.1", "1.5.2", "1.6.0", "1.6.1");
 
   @TempDir Path temporary;
 
