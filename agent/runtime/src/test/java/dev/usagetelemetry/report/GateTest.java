@@ -3,8 +3,11 @@ package dev.usagetelemetry.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usagetelemetry.count.Counted;
 import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Reading;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import java.time.Clock;
 import java.util.List;
@@ -110,6 +113,23 @@ class GateTest {
             """);
     assertThat(((MessagePart.Tally) part.orElseThrow()).counts())
         .isEqualTo(Map.of("First", 3L, "Other", 4L));
+  }
+
+  @Test
+  void the_unlisted_calls_of_a_counter_add_to_the_other_texts() {
+    var profile =
+        OneServer.profile(
+            """
+            "message": { "field": { "tally": "server['list']", "of": ["Up"], "else": "Other" } }
+            """);
+    var field = (Field) Objects.requireNonNull(profile.message().get("field"));
+    var calls = new Counted(Map.of("Up", 1L, "Down", 2L), 4);
+
+    var part =
+        new Gate(OneServer.readings(profile, SERVER), () -> pseudonyms)
+            .tally(new Reading.Tally(calls, ((FieldKind.Tally) field.kind()).vocabulary()));
+
+    assertThat(part).contains(new MessagePart.Tally(Map.of("Up", 1L, "Other", 6L)));
   }
 
   private static final Map<String, Object> SERVER =
