@@ -15,12 +15,13 @@ import java.util.stream.Stream;
  *
  * <p>Lines are compared by their shape, in which a word counts only if it has no digit, and both
  * runs without the agent have it. Any other word may be a time, a number or an id. The comparison
- * therefore misses a new line that has the shape of one which only the first start prints.
+ * therefore misses a new word where those runs have such a word, and a new line that has the shape
+ * of one which only the first start prints.
  */
 final class OutputComparison {
 
-  /** Matches a word, a number with its separators, or a punctuation mark. */
-  private static final Pattern WORD = Pattern.compile("(?U)[\\w-]+([.,]\\d+)*+|\\S");
+  /** Matches a word, a number with its separators and its unit, or a punctuation mark. */
+  private static final Pattern WORD = Pattern.compile("(?U)[\\w-]+([.,]\\d\\w*)*+|\\S");
 
   /** Matches a word from the name of one of the agent's threads or classes. */
   private static final Pattern AGENT = Pattern.compile("(?i).*usage-?telemetry\\D*");
@@ -92,14 +93,19 @@ final class OutputComparison {
     for (var i = own.nextClearBit(0); i < lines.size(); i = own.nextClearBit(i + 1)) {
       var line = lines.get(i);
       if (!line.isBlank()
-          && !line.contains(option)
-          && !line.contains(TrialSettings.TOOL_OPTIONS)
+          && !hasOption(line)
           && !knownShapes.contains(shape(line))
           && (i < beforeStop || namesAgent(line) || isInStackTrace(lines, i))) {
         additional.add(line);
       }
     }
     return additional;
+  }
+
+  /** Ignores backslashes, with which a log in JSON escapes a path. */
+  private boolean hasOption(String line) {
+    return line.contains(TrialSettings.TOOL_OPTIONS)
+        || line.replace("\\", "").contains(option.replace("\\", ""));
   }
 
   /** Returns whether a line is a frame, or the exception above a frame. */

@@ -4,7 +4,11 @@ import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.logging.LogRoute;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds the agent's own texts in a server's output, with whatever its log has put around them. */
@@ -31,35 +35,28 @@ final class OwnTexts {
   }
 
   private BitSet find() {
-    var before = new ArrayList<Integer>();
-    var after = new ArrayList<Integer>();
-    var start = 0;
-    while (start < lines.size()) {
-      var end = endOfText(start);
-      if (end > start) {
-        own.set(start, end);
-        before.add(start - 1);
-        after.add(end);
+    // For each gap around the texts, this maps its lines that name the writer, without their
+    // numbers, to their indexes.
+    var gaps = new ArrayList<Map<String, Integer>>(List.of(new HashMap<>()));
+    for (var at = 0; at < lines.size(); at = own.nextClearBit(at + 1)) {
+      var line = line(at);
+      // The disclosure begins with a line break, so its first line has only the log's prefix.
+      if (Disclosure.beginsIn(line(at + 1), line(at + 2), line(at + 3))) {
+        own.set(at, endOfDisclosure(at + 4));
+        gaps.add(new HashMap<>());
+      } else if (line.contains("Usage telemetry") || Disclosure.beginsIn(line, line, line)) {
+        own.set(at, endOfMessage(at + 1));
+        gaps.add(new HashMap<>());
+      } else if (line.contains(LogRoute.LOGGER)) {
+        // This is a header, or the rest of a message whose beginning the log has cut off.
+        own.set(at, endOfMessage(at + 1));
+      } else if (WRITER.matcher(line).find()) {
+        gaps.get(gaps.size() - 1).put(line.replaceAll("[\\d\\s]", ""), at);
       }
-      start = Math.max(end, start + 1);
     }
-    addIfFrame(before);
-    addIfFrame(after);
+    addLinesOfPattern(gaps.subList(0, gaps.size() - 1));
+    addLinesOfPattern(gaps.subList(1, gaps.size()));
     return own;
-  }
-
-  /** Returns the index after the text that begins in a line; that line's index if none does. */
-  private int endOfText(int start) {
-    var first = line(start);
-    // The disclosure begins with a line break, so its first line has only the log's prefix.
-    if (Disclosure.beginsIn(line(start + 1), line(start + 2), line(start + 3))) {
-      return endOfDisclosure(start + 4);
-    }
-    var isOwn =
-        first.contains("Usage telemetry")
-            || first.contains(LogRoute.LOGGER)
-            || Disclosure.beginsIn(first, first, first);
-    return isOwn ? endOfMessage(start + 1) : start;
   }
 
   private int endOfDisclosure(int from) {
@@ -80,18 +77,19 @@ final class OwnTexts {
   }
 
   /**
-   * Adds the lines next to the texts if the log's pattern has printed them. They are then all
-   * alike, whereas a warning that a reading causes stands next to the messages only.
+   * Adds the lines that the log's pattern prints before each text, or after each text. A warning
+   * that a reading causes is not among them, since it comes with the messages only. It takes two
+   * texts to tell these apart.
    */
-  private void addIfFrame(List<Integer> neighbors) {
-    var forms =
-        neighbors.stream().map(at -> line(at).replaceAll("[\\d\\s]", "")).distinct().toList();
-    if (forms.size() == 1 && WRITER.matcher(forms.get(0)).find()) {
-      neighbors.forEach(own::set);
+  private void addLinesOfPattern(List<Map<String, Integer>> gaps) {
+    for (var form : gaps.size() < 2 ? Set.<String>of() : gaps.get(0).keySet()) {
+      if (gaps.stream().allMatch(gap -> gap.containsKey(form))) {
+        gaps.forEach(gap -> own.set(Objects.requireNonNull(gap.get(form))));
+      }
     }
   }
 
   private String line(int index) {
-    return index >= 0 && index < lines.size() ? lines.get(index) : "";
+    return index < lines.size() ? lines.get(index) : "";
   }
 }

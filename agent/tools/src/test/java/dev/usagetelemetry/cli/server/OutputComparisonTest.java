@@ -53,6 +53,7 @@ class OutputComparisonTest {
         text -> "2027-01-04 12:00:01 INFO " + text + "\n",
         text -> "5123 [usage-telemetry] INFO  telemetry  - " + text + " (Caller.java:7)\n",
         text -> "12:00:01 [usage-telemetry] u.telemetry\nINFO: " + text + "\n",
+        text -> "12:00:01 [usage-telemetry]\nINFO usage.telemetry\n" + text + "\n",
         text -> "INFO " + text + "\n  by usage-telemetry at 12:00:01\n",
         text -> "INFO :usage-telemetry: " + text.replace("\n", "|") + "\n",
         text -> "{\"text\":\"" + text.replace("\"", "\\\"").replace("\n", "\\n") + "\"}\n",
@@ -95,6 +96,31 @@ class OutputComparisonTest {
   }
 
   @Test
+  void tells_the_agents_records_from_a_warning_in_json_on_several_lines() {
+    var format =
+        """
+        {
+          "message" : "%s",
+          "logger" : "%s",
+          "thread" : "%s",
+          "level" : "INFO"
+        }
+        """;
+    UnaryOperator<String> log =
+        text ->
+            format.formatted(
+                text.replace("\"", "\\\"").replace("\n", "\\n"),
+                "usage.telemetry",
+                "usage-telemetry");
+    var up = format.formatted("up", "shop", "main");
+    var warning = format.formatted("up", "shop", "usage-telemetry");
+
+    assertThat(additional(up + log.apply(DISCLOSURE) + log.apply(MESSAGE), up)).isEmpty();
+    assertThat(additional(up + log.apply(DISCLOSURE) + warning + log.apply(MESSAGE), up))
+        .containsExactly("  \"thread\" : \"usage-telemetry\",");
+  }
+
+  @Test
   void ignores_a_message_that_lacks_its_beginning_or_its_end() {
     var tail = MESSAGE.substring(MESSAGE.indexOf("sion"));
     assertThat(additional("INFO usage.telemetry: " + tail, "up\n")).isEmpty();
@@ -105,6 +131,7 @@ class OutputComparisonTest {
   void ignores_the_agents_jvm_option() {
     var with = "Picked up JAVA_TOOL_OPTIONS: " + OPTION + "\nCommand line argument: " + OPTION;
     assertThat(additional(with, "up\n")).isEmpty();
+    assertThat(additional("[\"" + OPTION.replace("/", "\\/") + "\"]", "up\n")).isEmpty();
   }
 
   @Test
@@ -122,6 +149,11 @@ class OutputComparisonTest {
 
     assertThat(comparison.findsLinesIn(printed("Jan 31 up in 5.28 s, [2,237] ms @abcdef id=bQ")))
         .isFalse();
+  }
+
+  @Test
+  void takes_a_number_with_a_separator_and_a_unit_for_one_number() {
+    assertThat(additional("Started in 1,040ms or 1.04s", "Started in 960ms or 1s")).isEmpty();
   }
 
   @Test
