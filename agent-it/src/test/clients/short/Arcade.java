@@ -1,9 +1,12 @@
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Scanner;
 
 /** A host with an embedded engine. It obeys each word on standard input, and then prints it. */
 public class Arcade {
   static WeakReference<Options> latest;
+  static final List<Options> kept = new ArrayList<>();
 
   public static void main(String[] args) {
     var engine = new Engine();
@@ -14,7 +17,17 @@ public class Arcade {
         case "start" -> engine.start();
         case "stop" -> engine.stop();
         case "on", "off" -> latest = new WeakReference<>(new Options(word.equals("on")));
-        case "generated-off" -> new Options$$Generated();
+        case "kept-on", "kept-off" -> kept.add(new Options(word.equals("kept-on")));
+        case "generated-off" -> kept.add(new Options$$Generated());
+        case "crowd" -> {
+          while (kept.size() < 500) {
+            kept.add(new Options(true));
+          }
+        }
+        case "drop-crowd" -> {
+          kept.subList(1, kept.size()).clear();
+          System.gc();
+        }
         case "collect" -> {
           System.gc();
           System.out.println(latest.get() == null ? "options are gone" : "options are alive");

@@ -17,16 +17,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A capture with {@code "keep": "settled"} or {@code "first"} in a running JVM, whose product has
- * its own switch.
- */
+/** A capture that sees several objects in a running JVM, whose product has its own switch. */
 @Tag("full")
 class SettledCaptureIT {
 
   private static final String HELD_BACK = "which counts as opted out:";
+  private static final String OPTED_OUT = "not sent, since you have opted out";
 
   @TempDir Path directory;
 
@@ -34,44 +33,75 @@ class SettledCaptureIT {
 
   SettledCaptureIT() throws IOException {}
 
-  @Test
-  void a_further_object_holds_back_the_hosts_messages_even_after_the_products_stop()
+  @ParameterizedTest
+  @CsvSource({
+    "settled, kept-off stop",
+    "first,   kept-off",
+    "first,   stop start kept-off",
+    "latest,  kept-off kept-on"
+  })
+  void the_switch_opts_out_in_settings_that_the_capture_has_not_kept(String keep, String words)
       throws Exception {
-    try (var arcade = start()) {
-      arcade.say("open on start");
+    try (var arcade = start("\"keep\": \"" + keep + "\"")) {
+      arcade.say("open kept-on start");
       vendor.awaitAny();
 
-      arcade.say("off stop");
-      arcade.awaitOnConsole("did stop");
+      arcade.say(words);
 
-      assertNothingMoreArrives(arcade);
+      assertNothingMoreArrives(arcade, OPTED_OUT);
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"on generated-off open start", "generated-off open start"})
-  void nothing_is_sent_if_the_switch_may_be_in_a_proxy(String words) throws Exception {
+  @ValueSource(
+      strings = {
+        "kept-off kept-on start open",
+        "on generated-off start open",
+        "generated-off start open"
+      })
+  void neither_later_defaults_nor_a_proxy_hide_a_switch_that_is_off(String words) throws Exception {
     try (var arcade = start()) {
       arcade.say(words);
 
-      arcade.awaitOnConsole("may be in a proxy");
-      arcade.awaitOnConsole(HELD_BACK);
+      arcade.awaitOnConsole(OPTED_OUT);
       assertThat(vendor.bodies()).isEmpty();
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"stop start off", "start off"})
-  void settings_that_a_first_capture_passes_over_at_a_restart_hold_back_the_messages(String restart)
-      throws Exception {
-    try (var arcade = start("\"keep\": \"first\"")) {
-      arcade.say("open on start on");
+  @Test
+  void messages_are_sent_if_the_switch_is_on_in_the_further_object_too() throws Exception {
+    try (var arcade = start()) {
+      arcade.say("kept-on start kept-on open");
+
       vendor.awaitAny();
+      assertThat(arcade.console()).doesNotContain(HELD_BACK);
+    }
+  }
 
-      arcade.say(restart);
+  @Test
+  void a_further_object_that_is_collected_unread_holds_back_the_messages() throws Exception {
+    try (var arcade = start("\"keep\": \"settled\"", "1h")) {
+      arcade.say("kept-on start open");
+      arcade.awaitOnConsole("For more information");
 
-      arcade.awaitOnConsole("or a further object");
-      assertNothingMoreArrives(arcade);
+      arcade.say("off collect");
+      arcade.awaitOnConsole("options are gone");
+
+      assertThat(AgentTool.in(directory).run("status", arcade.pidOfJvm()).out())
+          .contains("opted out");
+    }
+  }
+
+  @Test
+  void messages_are_held_back_while_too_many_objects_are_alive() throws Exception {
+    try (var arcade = start("\"keep\": \"first\"")) {
+      arcade.say("crowd start open");
+      arcade.awaitOnConsole("options has had more than 100 objects at once), " + HELD_BACK);
+      assertThat(vendor.bodies()).isEmpty();
+
+      arcade.say("drop-crowd");
+
+      vendor.awaitAny();
     }
   }
 
@@ -100,11 +130,11 @@ class SettledCaptureIT {
   }
 
   /** Counts from the first message that is held back, since an earlier one may be on its way. */
-  private void assertNothingMoreArrives(JavaProcess arcade) {
-    arcade.awaitOnConsole(HELD_BACK);
+  private void assertNothingMoreArrives(JavaProcess arcade, String line) {
+    arcade.awaitOnConsole(line);
     var arrived = vendor.bodies().size();
-    var parts = arcade.console().split(HELD_BACK, -1).length;
-    Wait.until(() -> arcade.console().split(HELD_BACK, -1).length > parts + 2);
+    var parts = arcade.console().split(line, -1).length;
+    Wait.until(() -> arcade.console().split(line, -1).length > parts + 2);
     assertThat(vendor.bodies()).hasSize(arrived);
   }
 
@@ -113,6 +143,10 @@ class SettledCaptureIT {
   }
 
   private JavaProcess start(String keep) throws Exception {
+    return start(keep, "1s");
+  }
+
+  private JavaProcess start(String keep, String firstReport) throws Exception {
     var program =
         ClientSources.compile(Built.jdk(), ".", "short/Arcade.java", directory.resolve("classes"));
     var profiles = Files.createDirectory(directory.resolve("profiles"));
@@ -134,7 +168,8 @@ class SettledCaptureIT {
             "setting": "statistics", "wholeJvm": true } }
         """
             .formatted(keep));
-    var settings = "profiles=profiles,first-report=1s,interval=1s,endpoint=" + vendor.url();
+    var settings =
+        "profiles=profiles,interval=1s,first-report=" + firstReport + ",endpoint=" + vendor.url();
     // With this much room, no garbage collection comes before the test asks for one.
     return new JavaCommand(directory)
         .option("-Xmn128m")

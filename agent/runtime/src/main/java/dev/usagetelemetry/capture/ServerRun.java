@@ -35,6 +35,10 @@ public final class ServerRun {
   /** The moment that divides the objects from before the start from those after it. */
   private long servingSince;
 
+  private volatile long firstServingSince;
+
+  private volatile int stops;
+
   ServerRun(CapturedObjects objects) {
     this.objects = objects;
   }
@@ -53,6 +57,7 @@ public final class ServerRun {
       return false;
     } else if (!hasEverStarted) {
       firstStartedAt = now;
+      firstServingSince = since;
       objects.loaders().recordFirstStart();
     }
     startedAt = before == State.IDLE ? startedAt : now;
@@ -101,6 +106,7 @@ public final class ServerRun {
         pause(State.STOPPED);
       }
     } else if (successor != reported) {
+      countStop();
       for (var capture : objects.captures()) {
         capture.takenOver();
       }
@@ -133,6 +139,7 @@ public final class ServerRun {
     var since = isServing() ? servingSince : System.nanoTime();
     state = next;
     if (!wasPaused) {
+      countStop();
       for (var capture : objects.captures()) {
         capture.stopped(since);
       }
@@ -141,6 +148,20 @@ public final class ServerRun {
         known.stopped();
       }
     }
+  }
+
+  private synchronized void countStop() {
+    stops++;
+  }
+
+  /** Returns how often the reported server has stopped, even if another has taken over. */
+  int stops() {
+    return stops;
+  }
+
+  /** Returns whether the server has started, and first began to serve after this time. */
+  boolean hasFirstServedAfter(long time) {
+    return hasEverStarted && firstServingSince - time > 0;
   }
 
   @Nullable HeldCaptures holder() {

@@ -79,7 +79,8 @@ public final class HookLine {
         Effect.valueOf(fields[11]),
         Meaning.valueOf(fields[12]),
         fields[13],
-        List.of(Arrays.copyOfRange(fields, 14, fields.length)));
+        !fields[14].isEmpty(),
+        List.of(Arrays.copyOfRange(fields, 15, fields.length)));
   }
 
   private static Taken taken(String text) {

@@ -40,7 +40,8 @@ public final class HookLineWriter {
             hook.slot(),
             hook.effect().name(),
             hook.meaning().name(),
-            hook.label())
+            hook.label(),
+            hook.isReadBySwitch() ? "switch" : "")
         + (hook.texts().isEmpty() ? "" : TAB + String.join(TAB, hook.texts()));
   }
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param slot the name under which the object or the count is kept
  * @param meaning what the call says about the server, such as that it has started
  * @param label the word under which a counter counts this place; usually empty
+ * @param isReadBySwitch whether the hook captures single objects that the profile's {@code optOut}
+ *     reads
  * @param texts the texts of the captured value that a counter counts separately; usually empty
  */
 public record Hook(
@@ -32,6 +34,7 @@ public record Hook(
     Effect effect,
     Meaning meaning,
     String label,
+    boolean isReadBySwitch,
     List<String> texts) {
 
   /**
@@ -187,14 +190,18 @@ public record Hook(
    * captured value.
    */
   public Hook counting(List<String> listed) {
-    return with(meaning, listed);
+    return with(meaning, isReadBySwitch, listed);
   }
 
   public Hook with(Meaning otherMeaning) {
-    return with(otherMeaning, texts);
+    return with(otherMeaning, isReadBySwitch, texts);
   }
 
-  private Hook with(Meaning otherMeaning, List<String> otherTexts) {
+  public Hook readBySwitch() {
+    return with(meaning, true, texts);
+  }
+
+  private Hook with(Meaning otherMeaning, boolean isRead, List<String> otherTexts) {
     return new Hook(
         profile,
         className,
@@ -208,6 +215,7 @@ public record Hook(
         effect,
         otherMeaning,
         label,
+        isRead,
         otherTexts);
   }
 

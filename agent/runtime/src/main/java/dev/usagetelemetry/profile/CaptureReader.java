@@ -214,6 +214,7 @@ final class CaptureReader {
               effect,
               meaning,
               labels.getOrDefault(phrase.text(), ""),
+              false,
               List.of()));
     }
   }

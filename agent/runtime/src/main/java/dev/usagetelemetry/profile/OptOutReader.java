@@ -1,7 +1,10 @@
 package dev.usagetelemetry.profile;
 
 import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Hook;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,5 +42,22 @@ final class OptOutReader {
    */
   static List<Expr> condition(@Nullable Jsonc json, FieldReader fields) throws ProfileException {
     return json == null ? List.of() : fields.expressions(new Keys(json, KEYS).require("if"));
+  }
+
+  /**
+   * Marks the hooks whose single objects the switch reads, since a hook fires long before the
+   * expressions of a built-in profile are parsed.
+   */
+  static List<Hook> markHooks(
+      List<Hook> hooks, List<Expr> condition, Map<String, List<Expr>> lets) {
+    if (condition.isEmpty()) {
+      return hooks;
+    }
+    var read = CaptureNames.in(condition, lets);
+    var marked = new ArrayList<Hook>();
+    for (var hook : hooks) {
+      marked.add(read.contains(hook.slot()) && !hook.accumulates() ? hook.readBySwitch() : hook);
+    }
+    return List.copyOf(marked);
   }
 }

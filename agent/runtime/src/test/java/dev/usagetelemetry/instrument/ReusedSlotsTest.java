@@ -297,6 +297,7 @@ public class ReusedSlotsTest { // public for the classes that it weaves
         Effect.KEEP_LATEST,
         Meaning.NOTHING,
         "",
+        false,
         List.of());
   }
 }

@@ -428,6 +428,7 @@ public class WeaverTest { // public for the classes that it weaves
         Effect.KEEP_LATEST,
         Meaning.NOTHING,
         "",
+        false,
         List.of());
   }
 
@@ -446,6 +447,7 @@ public class WeaverTest { // public for the classes that it weaves
         Effect.COUNT,
         Meaning.NOTHING,
         "",
+        false,
         List.of(texts));
   }
 

@@ -81,6 +81,7 @@ class ProfileReaderTest {
                 Effect.KEEP_ALL,
                 Meaning.NOTHING,
                 "",
+                false,
                 List.of()));
     assertThat(profile.hooks().get(2).parameters()).isEmpty();
     assertThat(profile.hooks().get(3).requiredSlot()).isEmpty();

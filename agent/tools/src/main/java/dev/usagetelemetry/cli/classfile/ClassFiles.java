@@ -151,6 +151,7 @@ public final class ClassFiles {
         Hook.Effect.COUNT,
         Hook.Meaning.NOTHING,
         "",
+        false,
         List.of());
   }
 
