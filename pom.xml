@@ -89,6 +89,7 @@
     <assertj.version>3.27.7</assertj.version>
     <!-- 1.10 and newer print a message of their own into the output of every test. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <guava.version>33.7.2-jre</guava.version>
     <awaitility.version>4.4.0</awaitility.version>
     <wiremock.version>3.13.2</wiremock.version>
     <archunit.version>1.5.1</archunit.version>

@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/** Applies a step of an expression to one value, or to each of several values. */
 final class ElementSteps {
 
+  private final Readings readings;
   private final Members members;
   private final Elements elements;
 
-  ElementSteps(Members members, Elements elements) {
+  ElementSteps(Readings readings, Members members, Elements elements) {
+    this.readings = readings;
     this.members = members;
     this.elements = elements;
   }
@@ -29,31 +32,31 @@ final class ElementSteps {
   @Nullable ManyValues elements(Object of) {
     if (!(of instanceof ManyValues many)) {
       var items = elements.of(of);
-      return items == null ? null : opened(items);
+      return items == null ? null : new ManyValues(unwrapped(items));
     }
     var flat = new ArrayList<Object>();
-    var containers = new ArrayList<Object>();
+    var containers = 0;
     for (var item : many.items()) {
       ReadingFailed.throwIfCancelled();
       var inner = elements.of(item);
       if (inner != null) {
-        containers.add(item);
+        containers++;
         Elements.checkLimits(flat.size() + inner.size());
-        flat.addAll(opened(inner).items());
+        flat.addAll(unwrapped(inner));
       }
     }
-    return many(many.items(), containers) == null ? null : new ManyValues(flat);
+    return results(many, containers, flat);
   }
 
-  private ManyValues opened(List<Object> items) {
-    var open = new ArrayList<Object>();
+  private List<Object> unwrapped(List<Object> items) {
+    var open = new ArrayList<Object>(items.size());
     for (var item : items) {
       var inside = Unwrapping.unwrap(item, members);
       if (inside != null) {
         open.add(inside);
       }
     }
-    return new ManyValues(open);
+    return open;
   }
 
   @Nullable Object step(@Nullable Object of, Step step) {
@@ -68,15 +71,18 @@ final class ElementSteps {
         results.add(result);
       }
     }
-    return many(many.items(), results);
+    return results(many, results.size(), results);
   }
 
   /**
-   * Wraps the results of reading a member from several values. Returns null if there were values
-   * but none had a result, as when this server version lacks the member: an empty list would count
-   * as a false zero.
+   * Wraps the results of a step on several values. Returns null if there were values but none had a
+   * result, as when this server version lacks the member: an empty list would count as a false
+   * zero.
    */
-  private static @Nullable ManyValues many(List<Object> before, List<Object> after) {
-    return after.isEmpty() && !before.isEmpty() ? null : new ManyValues(after);
+  private @Nullable ManyValues results(ManyValues before, int withResult, List<Object> results) {
+    var hasDropped = withResult < before.items().size();
+    return withResult == 0 && hasDropped
+        ? null
+        : new ManyValues(results, before.isPartial() || (hasDropped && readings.isForOptOut()));
   }
 }

@@ -1,8 +1,8 @@
 package dev.usagetelemetry.expression;
 
 import dev.usagetelemetry.model.VersionText;
-import dev.usagetelemetry.reflect.Comparing;
 import dev.usagetelemetry.reflect.ManyValues;
+import dev.usagetelemetry.reflect.Texts;
 import dev.usagetelemetry.version.PlacedVersion;
 import java.util.List;
 
@@ -29,8 +29,8 @@ final class ModuleVersions {
    */
   static String text(Object value) {
     return value instanceof ManyValues modules && !modules.items().isEmpty()
-        ? oldest(modules.items().stream().map(Comparing::text).distinct().toList())
-        : Comparing.text(value);
+        ? oldest(modules.items().stream().map(Texts::printed).distinct().toList())
+        : Texts.printed(value);
   }
 
   /**

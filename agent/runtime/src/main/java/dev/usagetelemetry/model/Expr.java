@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An expression of a profile, as a syntax tree; docs/profile-reference.md explains the language.
- * The package {@code capture} evaluates it in the server's JVM, and {@code check} follows it
+ * The package {@code expression} evaluates it in the server's JVM, and {@code check} follows it
  * through class files. Both use a {@link Visitor}, so that neither can miss a construct.
  */
 public sealed interface Expr {
@@ -213,7 +213,15 @@ public sealed interface Expr {
   }
 
   /** {@code [2]} or {@code ['key']}: selects an element by its index or key. */
-  record At(Expr of, Literal key) implements Step {}
+  record At(Expr of, Literal key) implements Step {
+    /**
+     * Returns whether the step before this one applies to each of several values. An index is then
+     * ambiguous if these are containers, as in {@code nodes[*].ports[0]}.
+     */
+    public boolean followsStepOnEach() {
+      return of instanceof Step || of instanceof Call;
+    }
+  }
 
   /** {@code [*]}: applies the following steps to every element of a collection. */
   record Each(Expr of) implements Step {}
@@ -252,8 +260,8 @@ public sealed interface Expr {
   }
 
   /**
-   * {@code number(a, 1, 100)}: parses a text as a whole number. The value is absent unless it is
-   * between the bounds, inclusive.
+   * {@code number(a, 1, 100)}: parses a text as a whole number, which must be between the bounds,
+   * inclusive.
    */
   record NumberIn(Expr of, int min, int max) implements Step {
     /**

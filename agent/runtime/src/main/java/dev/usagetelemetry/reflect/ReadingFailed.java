@@ -64,6 +64,13 @@ public final class ReadingFailed extends RuntimeException {
     return new ReadingFailed("was " + what + ", not " + wanted);
   }
 
+  /** Withholds the result of comparing a value, or of taking its text, since it has no meaning. */
+  static ReadingFailed incomparable(Object value, String wanted) {
+    var failed = wrongType(value, wanted);
+    failed.isWithheld = true;
+    return failed;
+  }
+
   /**
    * Converts an exception that the server has thrown. Keeps only its class name and, for the
    * operator's debug file, its stack trace.

@@ -30,6 +30,47 @@ public final class Unwrapping {
     return unwrap(value, members, true);
   }
 
+  /**
+   * Returns the content of Guava's {@code Optional}, and any other value as it is. That class is
+   * opened only where its value is used, since profiles also call its {@code isPresent()}.
+   */
+  public static @Nullable Object openGuava(@Nullable Object value, Members members) {
+    return value != null && isGuavaOptional(value)
+        ? unwrap(members.call(value, "orNull"), members)
+        : value;
+  }
+
+  /** Returns whether a value is Guava's {@code Optional}, also in a relocated copy of Guava. */
+  public static boolean isGuavaOptional(Object value) {
+    if (isPlain(value)) {
+      return false;
+    }
+    var superclass = value.getClass().getSuperclass();
+    return superclass != null && isGuavaOptional(superclass.getName());
+  }
+
+  public static boolean isGuavaOptional(String className) {
+    return className.endsWith(".common.base.Optional");
+  }
+
+  /** Returns whether the agent reads a value of this declared class as its content. */
+  static boolean isWrapper(Class<?> type) {
+    for (var box : WRAPPERS) {
+      if (box.includes(type)) {
+        return true;
+      }
+    }
+    return type.getName().equals("scala.Option");
+  }
+
+  /** Recognizes the most frequent values quickly, since each element is unwrapped several times. */
+  private static boolean isPlain(Object value) {
+    return value instanceof String
+        || value instanceof Boolean
+        || value instanceof Integer
+        || value instanceof Long;
+  }
+
   private static @Nullable Object unwrap(@Nullable Object value, Members members, boolean onlyJdk) {
     var inside = value;
     for (var depth = 0; depth < MAX_DEPTH; depth++) {
@@ -46,8 +87,8 @@ public final class Unwrapping {
   }
 
   private static @Nullable Object unwrapOnce(@Nullable Object value, Members members) {
-    if (value == null) {
-      return null;
+    if (value == null || isPlain(value)) {
+      return value;
     }
     for (var box : WRAPPERS) {
       if (box.matches(value)) {

@@ -66,6 +66,10 @@ public enum WrapperTypes {
     return type.isInstance(value);
   }
 
+  boolean includes(Class<?> subtype) {
+    return type.isAssignableFrom(subtype);
+  }
+
   public String typeName() {
     return type.getName();
   }
