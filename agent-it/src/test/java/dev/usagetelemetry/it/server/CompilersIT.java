@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,34 @@ class CompilersIT {
     }
     assertThat(rows).hasSizeGreaterThan(8);
     assertThat(check.exit()).isEqualTo(1);
+  }
+
+  @Test
+  void check_refuses_a_kotlin_duration_which_only_looks_like_a_number() throws Exception {
+    var classPath =
+        compile(
+            "Times.kt",
+            "org.jetbrains.kotlin:kotlin-compiler-embeddable:2.3.20",
+            "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler -no-stdlib -no-reflect");
+    var profile =
+        """
+        { "id": "times", "product": "Times",
+          "capture": { "times": { "on": "construction of demo.Times(..)", "means": "started" } },
+          "message": { "times": {
+            "open": { "number": "times.timeout", "about": "A" },
+            "hidden": { "number": "times.linger", "about": "A" },
+            "compared": { "flag": "times.pause = 0", "about": "A" },
+            "global": { "number": "static(demo.TimesKt).grace", "about": "A" },
+            "plain": { "number": "times.bytes + times.millis", "about": "A" } } } }
+        """;
+    var file = Files.writeString(directory.resolve("times.json"), profile);
+
+    var check = AgentTool.in(directory).run("check", file.toString(), "--classpath", classPath);
+
+    assertThat(check.out().lines().filter(line -> line.contains(" error ")))
+        .allMatch(line -> line.contains("kotlin.time.Duration"))
+        .map(line -> line.replaceFirst(".*message.times.(\\w+).*", "$1"))
+        .containsExactlyInAnyOrder("open", "hidden", "compared", "global");
   }
 
   /** Returns the class path of the program. */

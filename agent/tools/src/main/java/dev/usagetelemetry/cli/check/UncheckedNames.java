@@ -29,7 +29,8 @@ final class UncheckedNames {
       beans.add(Finding.note(where, "not checked: " + name + ADVICE));
     } else if (expression instanceof Expr.At at) {
       addKey(where, at.key());
-    } else if (expression instanceof Expr.Call call) {
+    } else if (expression instanceof Expr.Call call && !call.method().equals("split")) {
+      // The argument of split is a separator, and no name that the server has.
       call.arguments().forEach(argument -> addKey(where, argument));
     }
     expression.operands().forEach(operand -> collect(where, operand));

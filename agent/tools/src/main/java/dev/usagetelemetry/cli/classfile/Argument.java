@@ -24,7 +24,7 @@ public record Argument(JavaType type, @Nullable Object literal) {
     } else if (literal instanceof Boolean) {
       return ValueTypes.isFlag(parameter) || classes.isA("java.lang.Boolean", parameter.name());
     }
-    return (ValueTypes.isNumber(parameter) && !parameter.name().startsWith("java.time."))
+    return (ValueTypes.isNumber(parameter) && !ValueTypes.isTime(parameter))
         || classes.isA("java.lang.Integer", parameter.name());
   }
 }

@@ -104,6 +104,7 @@ public record ClassShape(
     private final Set<String> staticFields = new HashSet<>();
     private final List<String> constants = new ArrayList<>();
     private final List<Method> methods = new ArrayList<>();
+    private final KotlinDurations kotlin = new KotlinDurations();
 
     Reader() {
       super(Opcodes.ASM9);
@@ -125,7 +126,23 @@ public record ClassShape(
     @Override
     public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
       annotations.add(Type.getType(descriptor).getClassName());
-      return null;
+      return descriptor.equals(KotlinDurations.ANNOTATION) ? kotlin : null;
+    }
+
+    /** Gives each field that holds a Kotlin duration that type, so that it passes for no number. */
+    @Override
+    public void visitEnd() {
+      var durations = kotlin.properties();
+      fields.replaceAll(
+          (name, type) ->
+              type.equals("J") && (durations.contains(name) || hasGetterOfDuration(name))
+                  ? KotlinDurations.DESCRIPTOR
+                  : type);
+    }
+
+    private boolean hasGetterOfDuration(String field) {
+      var getter = "get" + field + KotlinDurations.GETTER_SUFFIX;
+      return methods.stream().anyMatch(method -> method.name().equalsIgnoreCase(getter));
     }
 
     @Override

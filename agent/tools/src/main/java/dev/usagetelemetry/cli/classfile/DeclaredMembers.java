@@ -91,6 +91,11 @@ public final class DeclaredMembers {
         : Optional.empty();
   }
 
+  /** Returns whether each value of this type is an array, a collection or a map. */
+  public boolean isContainer(JavaType type) {
+    return type.isArray() || type.isMany() || isCollectionOfObjects(type);
+  }
+
   /** Returns whether a type is an array of objects, a collection or a map. */
   public boolean isCollectionOfObjects(JavaType type) {
     return type.isArray()

@@ -192,6 +192,9 @@ public sealed interface ResolvedType {
               case FLAG -> " is neither true nor false";
               case CONTAINER -> " is not a container";
               case KEYS -> " has no keys";
+              case TEXT -> " has no text; compare a member, or its elements with 'a' in b";
+              case ONE_CONTAINER ->
+                  " may mean one of them, or one element of each; use first(...) or any(...)";
             };
       }
     }
@@ -204,7 +207,9 @@ public sealed interface ResolvedType {
       NUMBER,
       FLAG,
       CONTAINER,
-      KEYS
+      KEYS,
+      TEXT,
+      ONE_CONTAINER
     }
   }
 }

@@ -7,6 +7,8 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.profile.ExprText;
+import dev.usagetelemetry.reflect.Texts;
+import dev.usagetelemetry.reflect.Unwrapping;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -74,7 +76,8 @@ public final class ValueTypes {
       case WHOLE, USES, PEAK -> isNumber(type);
       case COUNT -> !isText(type) && !isFlag(type) && (isNumber(type) || hasSize(type));
       case FLAG -> isFlag(type);
-      case VERSION, PSEUDONYM -> true;
+      case VERSION -> true;
+      case PSEUDONYM -> hasOwnToString(type);
       case VERSION_TALLY -> hasElements(type);
       case TIME_SPAN, ARCHITECTURE, COMPONENTS, RANDOM_ID -> false; // Only the agent adds these.
     };
@@ -82,8 +85,9 @@ public final class ValueTypes {
 
   private boolean fitsListed(FieldType.Listed field, JavaType type) {
     return switch (field.listing()) {
-      case TOKEN -> true;
-      case TALLY, USE_TALLY, VERSIONS, MEMBERS -> hasElements(type);
+      case TOKEN -> hasText(type);
+      case TALLY -> hasElements(type) && members.element(type).map(this::hasText).orElse(true);
+      case USE_TALLY, VERSIONS, MEMBERS -> hasElements(type);
     };
   }
 
@@ -131,8 +135,37 @@ public final class ValueTypes {
                     && method.descriptor().matches("\\(\\)[IJ]"));
   }
 
+  /** Returns whether a value of this type may have a text that a profile can compare. */
+  private boolean hasText(JavaType type) {
+    return !members.isContainer(type) && !Texts.isAddress(type.name()) && hasOwnToString(type);
+  }
+
+  /**
+   * Returns whether this type, a subtype or a supertype other than {@code Object} declares {@code
+   * toString}. An interface, an abstract class and a class that cannot be found always count.
+   */
+  public boolean hasOwnToString(JavaType type) {
+    return !type.isArray()
+        && (type.isUnknown()
+            || !classes.isConcrete(type.name())
+            || classes.withSupers(type.name()).stream().anyMatch(ValueTypes::declaresToString)
+            || classes.subtypesOf(type.name()).stream()
+                .flatMap(below -> classes.find(below).stream())
+                .anyMatch(ValueTypes::declaresToString));
+  }
+
+  private static boolean declaresToString(ClassShape shape) {
+    return !shape.name().equals("java.lang.Object")
+        && shape.methods().stream()
+            .anyMatch(method -> method.name().equals("toString") && method.parameterCount() == 0);
+  }
+
   public static boolean isNumber(JavaType type) {
     return NUMBERS.contains(type.name());
+  }
+
+  public static boolean isTime(JavaType type) {
+    return isNumber(type) && type.name().startsWith("java.time.");
   }
 
   public static boolean isFlag(JavaType type) {
@@ -161,6 +194,38 @@ public final class ValueTypes {
         found,
         type -> ValueTypes.isFlag(type) || isAbove(type, "java.lang.Boolean"),
         Missing.Needed.FLAG);
+  }
+
+  /**
+   * Returns a wrong-type result if none of the operand's types has a text, and otherwise {@code
+   * found} unchanged.
+   */
+  public ResolvedType text(Expr operand, ResolvedType found) {
+    return only(operand, found, this::hasText, Missing.Needed.TEXT);
+  }
+
+  /**
+   * Returns a wrong-type result if the operand can never equal a text, a number or a flag on the
+   * other side, and otherwise {@code found} unchanged. A text is read as a number or a flag.
+   */
+  public ResolvedType comparable(Expr operand, ResolvedType found, ResolvedType other) {
+    if (!(found instanceof Types types && other instanceof Types others)
+        || types.types().stream().anyMatch(this::mayBeText)) {
+      return found;
+    } else if (others.types().stream().allMatch(ValueTypes::isText)) {
+      return text(operand, found);
+    } else if (others.types().stream().allMatch(ValueTypes::isNumber)) {
+      return number(operand, found);
+    }
+    return others.types().stream().allMatch(ValueTypes::isFlag) ? condition(operand, found) : found;
+  }
+
+  /** Guava's {@code Optional} counts, since the agent compares its content. */
+  private boolean mayBeText(JavaType type) {
+    return isText(type)
+        || classes.isA(type.name(), "java.lang.CharSequence")
+        || isAbove(type, "java.lang.String")
+        || Unwrapping.isGuavaOptional(type.name());
   }
 
   private static ResolvedType only(

@@ -54,21 +54,38 @@ final class ConditionResolver {
   private ResolvedType compare(Expr.Binary expr, @Nullable ResolvedType it) {
     var left = resolver.resolve(expr.left(), it);
     var right = resolver.resolve(expr.right(), it);
-    if (expr.operator() == Operator.EQUAL || expr.operator() == Operator.UNEQUAL) {
-      noteEquality(left, expr.right(), expr);
-      noteEquality(right, expr.left(), expr);
+    if (expr.operator() != Operator.EQUAL && expr.operator() != Operator.UNEQUAL) {
+      return flagOfBoth(values.text(expr.left(), left), values.text(expr.right(), right));
     }
+    return equality(expr, left, right);
+  }
+
+  /** Resolves {@code a = b}, or {@code a in b} with the type of the elements on the right. */
+  private ResolvedType equality(Expr.Binary expr, ResolvedType left, ResolvedType right) {
+    // Note both sides, and name a value that never occurs in preference to a wrong type.
+    var leftNeverOccurs = noteEquality(right, expr.left(), expr);
+    if (noteEquality(left, expr.right(), expr) || leftNeverOccurs) {
+      return flagOfBoth(left, right);
+    }
+    return flagOfBoth(
+        values.comparable(expr.left(), left, right), values.comparable(expr.right(), right, left));
+  }
+
+  private static ResolvedType flagOfBoth(ResolvedType left, ResolvedType right) {
     return left instanceof Missing ? left : flagUnlessMissing(right);
   }
 
   /**
    * If {@code with} is a literal, records whether {@code value} can ever equal it, so that {@code
-   * check} can report a misspelled enum constant.
+   * check} can report a misspelled enum constant. Returns true if it cannot.
    */
-  private void noteEquality(ResolvedType value, Expr with, Expr whole) {
-    if (value instanceof Types types && with instanceof Expr.Literal literal) {
-      noteComparison(whole, listed.whyNever(types.types(), literal.value()));
+  private boolean noteEquality(ResolvedType value, Expr with, Expr whole) {
+    if (!(value instanceof Types types && with instanceof Expr.Literal literal)) {
+      return false;
     }
+    var whyNever = listed.whyNever(types.types(), literal.value());
+    noteComparison(whole, whyNever);
+    return whyNever != null;
   }
 
   private void noteComparison(Expr whole, @Nullable String whyNever) {
@@ -79,13 +96,12 @@ final class ConditionResolver {
     var found = resolver.resolve(expr.left(), it);
     if (expr.right() instanceof Expr.Literal literal && literal.value() instanceof List<?> texts) {
       noteListed(expr, found, texts);
-      return flagUnlessMissing(found);
+      var isMany = found instanceof Types types && types.first().isMany();
+      return flagUnlessMissing(isMany ? found : values.text(expr.left(), found));
     } else if (found instanceof Missing) {
       return found;
     }
-    var each = resolver.elements(resolver.resolve(expr.right(), it), expr);
-    noteEquality(each, expr.left(), expr);
-    return flagUnlessMissing(each);
+    return equality(expr, found, resolver.elements(resolver.resolve(expr.right(), it), expr));
   }
 
   private void noteListed(Expr.Binary expr, ResolvedType found, List<?> texts) {

@@ -3,7 +3,6 @@ package dev.usagetelemetry.cli.resolve;
 import dev.usagetelemetry.cli.classfile.ClassFiles;
 import dev.usagetelemetry.cli.classfile.DeclaredMembers;
 import dev.usagetelemetry.cli.classfile.JavaType;
-import dev.usagetelemetry.cli.classfile.ListedValues;
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
@@ -23,14 +22,14 @@ final class ContainerResolver {
   private final TypeResolver resolver;
   private final DeclaredMembers members;
   private final ValueTypes values;
-  private final ListedValues listed;
+  private final LookupCheck lookups;
 
   ContainerResolver(
       TypeResolver resolver, ClassFiles classes, DeclaredMembers members, ValueTypes values) {
     this.resolver = resolver;
     this.members = members;
     this.values = values;
-    this.listed = new ListedValues(classes);
+    this.lookups = new LookupCheck(classes);
   }
 
   ResolvedType elements(ResolvedType container, Expr whole) {
@@ -60,27 +59,27 @@ final class ContainerResolver {
    */
   ResolvedType at(Expr.At expr, @Nullable ResolvedType it) {
     var of = resolver.resolve(expr.of(), it);
+    if (of instanceof Types types && isAmbiguousIndex(expr, types)) {
+      return new Missing.WrongType(ExprText.of(expr), types.first(), Missing.Needed.ONE_CONTAINER);
+    }
     if (!(of instanceof Types types) || !(expr.key().value() instanceof String key)) {
       return elements(of, expr);
     }
     var found = new LinkedHashSet<JavaType>();
     for (var type : types.types()) {
       members.keyed(type).ifPresent(found::add);
-      var map = type.each();
-      if (map.name().startsWith("java.util.") && map.arguments().size() == 2) {
-        resolver
-            .notes()
-            .comparisons
-            .add(
-                ExprText.of(expr),
-                listed.constants(map.arguments().get(0)).isEmpty()
-                    ? null
-                    : listed.whyNever(Set.of(map.arguments().get(0)), key));
-      }
+      var never = lookups.whyNever(type.each(), "get", 1, key);
+      resolver.notes().comparisons.add(ExprText.of(expr), never);
     }
     return found.isEmpty()
         ? new Missing.WrongType(ExprText.of(expr), types.first(), Missing.Needed.KEYS)
         : new Types(found);
+  }
+
+  private boolean isAmbiguousIndex(Expr.At expr, Types of) {
+    return expr.key().value() instanceof Integer
+        && expr.followsStepOnEach()
+        && of.types().stream().allMatch(type -> type.isMany() && members.isContainer(type.each()));
   }
 
   ResolvedType quantified(Expr.Quantified expr, @Nullable ResolvedType it) {

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.cli.resolve;
 
 import dev.usagetelemetry.cli.classfile.ClassFiles;
-import dev.usagetelemetry.cli.classfile.ClassShape;
 import dev.usagetelemetry.cli.classfile.DeclaredMembers;
 import dev.usagetelemetry.cli.classfile.JavaType;
 import dev.usagetelemetry.cli.classfile.ListedValues;
@@ -68,24 +67,6 @@ public final class MeaningfulText {
             && new ListedValues(classes).of(type).isEmpty()
             && members.element(type).isEmpty()
             && !type.isPrimitive()
-            && hasMeaningfulToString(type));
-  }
-
-  /**
-   * Returns whether this type, a subtype or a supertype other than {@code Object} declares {@code
-   * toString}. An interface and a class that cannot be found always count.
-   */
-  private boolean hasMeaningfulToString(JavaType type) {
-    return classes.find(type.name()).map(ClassShape::isInterface).orElse(true)
-        || classes.withSupers(type.name()).stream().anyMatch(MeaningfulText::declaresIt)
-        || classes.subtypesOf(type.name()).stream()
-            .flatMap(below -> classes.find(below).stream())
-            .anyMatch(MeaningfulText::declaresIt);
-  }
-
-  private static boolean declaresIt(ClassShape shape) {
-    return !shape.name().equals("java.lang.Object")
-        && shape.methods().stream()
-            .anyMatch(method -> method.name().equals("toString") && method.parameterCount() == 0);
+            && new ValueTypes(classes, members).hasOwnToString(type));
   }
 }

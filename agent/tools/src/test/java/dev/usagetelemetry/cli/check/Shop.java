@@ -1,9 +1,13 @@
 package dev.usagetelemetry.cli.check;
 
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +23,13 @@ public class Shop {
   private final Mood mood = Mood.CALM;
   private final Map<Mood, Integer> byMood = Map.of();
   private final Basket basket = new Basket();
+  private final Set<Mood> moods = Set.of();
+  private final Set<Path> folders = Set.of();
+  private final Rota<Shelf> rota = new Rota<>();
+  private final Rota<Mood> moodRota = new Rota<>();
+  private final InetAddress address = InetAddress.getLoopbackAddress();
+  private final Duration wait = Duration.ZERO;
+  private final byte[] secret = {};
   static final int DOORS = 2;
 
   public void open(int doors) {}
@@ -94,6 +105,14 @@ public class Shop {
   static final class Basket {
     public int size() {
       return 0;
+    }
+  }
+
+  static final class Rota<T> {
+    final Set<T> entries = Set.of();
+
+    boolean has(Object entry) {
+      return entries.contains(entry);
     }
   }
 
