@@ -5,6 +5,7 @@ import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.EmptyEndpoint;
 import dev.usagetelemetry.settings.Key;
 import dev.usagetelemetry.settings.LateSettings;
 import dev.usagetelemetry.settings.LateStatements;
@@ -185,6 +186,9 @@ public final class ConsentState {
     keepLasting(variables.in(process), forNow);
     if (late != null) {
       add(late.optOuts(products.needsUnknownServers(reporting)));
+    }
+    if (settings.usesDefaultEndpoint()) {
+      add(EmptyEndpoint.optOuts(statements, process));
     }
     // After an opt-out, do not read the applications' configurations: a configuration source might
     // open a socket.

@@ -39,6 +39,9 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
      */
     PREVIEW_MARK("the mark of preview or verify in coredump_filter"),
     COMMAND("the command optout"),
+
+    /** An operator's empty {@code endpoint}. The origin's name says where it is set. */
+    EMPTY_ENDPOINT("an empty endpoint in"),
     /** The product's own telemetry switch, or a property in the configuration of an application. */
     PRODUCT_SETTING(""),
     /**
@@ -87,6 +90,7 @@ public record Origin(Kind kind, String name, int line, boolean isUnreadable) {
         || kind == Kind.PROGRAM_ARGUMENT
         || kind == Kind.PREVIEW_MARK
         || kind == Kind.COMMAND
+        || kind == Kind.EMPTY_ENDPOINT
         || kind == Kind.LATE_SETTING
         || kind == Kind.UNREADABLE_ENVIRONMENT
         || kind == Kind.PRODUCT_SETTING

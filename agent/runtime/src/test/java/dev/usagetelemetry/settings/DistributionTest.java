@@ -47,6 +47,23 @@ class DistributionTest {
         .withMessage(problem);
   }
 
+  @Test
+  void an_operators_empty_endpoint_opts_out_of_the_distributions() throws Exception {
+    var settings = read("endpoint=", "endpoint=https://distribution.example/");
+
+    assertThat(settings.usesDefaultEndpoint()).isTrue();
+    assertThat(EmptyEndpoint.optOuts(settings.statements().all(), process))
+        .extracting(Statement::source)
+        .containsExactly("an empty endpoint in the agent's arguments");
+  }
+
+  @Test
+  void a_distributions_empty_endpoint_is_no_opt_out() throws Exception {
+    var settings = read(null, "endpoint=\nendpoint=https://distribution.example/");
+
+    assertThat(EmptyEndpoint.optOuts(settings.statements().all(), process)).isEmpty();
+  }
+
   private Settings read(@Nullable String arguments, String defaults) throws Exception {
     var file = Files.writeString(folder.resolve("defaults.properties"), defaults);
     return Settings.read(
