@@ -49,7 +49,10 @@ final class ElementSteps {
   }
 
   private List<Object> unwrapped(List<Object> items) {
-    var open = new ArrayList<Object>(items.size());
+    if (!elements.hasWrapper(items)) {
+      return items;
+    }
+    var open = new ArrayList<Object>();
     for (var item : items) {
       var inside = Unwrapping.unwrap(item, members);
       if (inside != null) {

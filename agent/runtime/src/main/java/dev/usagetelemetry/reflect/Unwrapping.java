@@ -42,9 +42,6 @@ public final class Unwrapping {
 
   /** Returns whether a value is Guava's {@code Optional}, also in a relocated copy of Guava. */
   public static boolean isGuavaOptional(Object value) {
-    if (isPlain(value)) {
-      return false;
-    }
     var superclass = value.getClass().getSuperclass();
     return superclass != null && isGuavaOptional(superclass.getName());
   }
@@ -60,15 +57,8 @@ public final class Unwrapping {
         return true;
       }
     }
-    return type.getName().equals("scala.Option");
-  }
-
-  /** Recognizes the most frequent values quickly, since each element is unwrapped several times. */
-  private static boolean isPlain(Object value) {
-    return value instanceof String
-        || value instanceof Boolean
-        || value instanceof Integer
-        || value instanceof Long;
+    var name = type.getName();
+    return name.equals("scala.Option") || name.equals("scala.Some") || name.equals("scala.None$");
   }
 
   private static @Nullable Object unwrap(@Nullable Object value, Members members, boolean onlyJdk) {
@@ -87,7 +77,7 @@ public final class Unwrapping {
   }
 
   private static @Nullable Object unwrapOnce(@Nullable Object value, Members members) {
-    if (value == null || isPlain(value)) {
+    if (value == null || !members.isWrapper(value.getClass())) {
       return value;
     }
     for (var box : WRAPPERS) {
