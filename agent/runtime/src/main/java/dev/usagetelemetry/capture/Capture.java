@@ -74,6 +74,11 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
     return false;
   }
 
+  /** Returns whether the capture has given up its object, since a further one has come. */
+  boolean isUnknown() {
+    return false;
+  }
+
   final boolean isKept(Object object) {
     var known = kept;
     return known != null && known.isSameAs(object);

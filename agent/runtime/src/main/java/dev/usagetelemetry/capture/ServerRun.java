@@ -1,5 +1,6 @@
 package dev.usagetelemetry.capture;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public final class ServerRun {
 
   private volatile long firstServingSince;
 
-  private volatile int stops;
+  private final AtomicInteger stops = new AtomicInteger();
 
   ServerRun(CapturedObjects objects) {
     this.objects = objects;
@@ -106,7 +107,7 @@ public final class ServerRun {
         pause(State.STOPPED);
       }
     } else if (successor != reported) {
-      countStop();
+      stops.incrementAndGet();
       for (var capture : objects.captures()) {
         capture.takenOver();
       }
@@ -139,7 +140,7 @@ public final class ServerRun {
     var since = isServing() ? servingSince : System.nanoTime();
     state = next;
     if (!wasPaused) {
-      countStop();
+      stops.incrementAndGet();
       for (var capture : objects.captures()) {
         capture.stopped(since);
       }
@@ -150,13 +151,9 @@ public final class ServerRun {
     }
   }
 
-  private synchronized void countStop() {
-    stops++;
-  }
-
   /** Returns how often the reported server has stopped, even if another has taken over. */
   int stops() {
-    return stops;
+    return stops.get();
   }
 
   /** Returns whether the server has started, and first began to serve after this time. */
