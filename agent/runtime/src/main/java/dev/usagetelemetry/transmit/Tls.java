@@ -39,9 +39,8 @@ class Tls {
   /**
    * Starts TLS on a connected socket, and verifies the peer's certificate.
    *
-   * @param sendsServerName whether to use SNI for a host name with an underscore. Without SNI, a
-   *     peer with several hosts shows the wrong certificate; with it, a peer written in Java
-   *     refuses the connection
+   * @param sendsServerName whether to use SNI. Without SNI, a peer with several hosts shows the
+   *     wrong certificate; with it, a peer written in Java refuses a name with an underscore
    */
   SSLSocket wrap(Socket connected, String named, int port, boolean sendsServerName, KeyManager keys)
       throws IOException {
@@ -53,7 +52,8 @@ class Tls {
     // Have the JDK check that the certificate is for this host. It cannot for a name with an
     // underscore, which is checked after the handshake.
     parameters.setEndpointIdentificationAlgorithm(isUnderscored(host) ? null : "HTTPS");
-    if (sendsServerName && isUnderscored(host)) {
+    // By itself, the JDK sends no name that has an underscore or lacks a dot.
+    if (sendsServerName && !isAddress(host)) {
       parameters.setServerNames(List.of(new HostName(host)));
     }
     socket.setSSLParameters(parameters);
@@ -62,6 +62,11 @@ class Tls {
       requireNamed(socket.getSession(), host);
     }
     return socket;
+  }
+
+  /** Returns whether a host is an IP address, which SNI does not allow (RFC 6066, section 3). */
+  private static boolean isAddress(String host) {
+    return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
   }
 
   /**

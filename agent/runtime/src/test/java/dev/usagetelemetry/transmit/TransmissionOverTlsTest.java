@@ -7,6 +7,7 @@ import dev.usagetelemetry.Wait;
 import dev.usagetelemetry.transmit.Failure.Kind;
 import java.net.ProxySelector;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
@@ -89,7 +90,7 @@ class TransmissionOverTlsTest {
         Map.of(
             "HTTP/1.1 407 No\r\n\r\n",
             Failure.of(Kind.PROXY_STATUS, 407),
-            "HTTP/1.1 200 OK\r\nX: " + "x".repeat(5000) + "\r\n\r\n",
+            "HTTP/1.1 200 OK\r\nX: " + "x".repeat(70_000) + "\r\n\r\n",
             Failure.of(Kind.PROXY_RESPONSE_TOO_LONG));
     for (var answer : answers.entrySet()) {
       try (var proxy = ScriptedServer.answering(answer.getKey())) {
@@ -126,6 +127,25 @@ class TransmissionOverTlsTest {
   /** A virtual host is chosen by its name. Java's own servers refuse this one, as above. */
   @Test
   void first_tells_the_endpoint_a_name_with_an_underscore() throws Exception {
+    var hellos = hellosTo("telemetry_svc");
+    assertThat(hellos).hasSize(2).filteredOn(hello -> hello.contains("telemetry_svc")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "collector, collector, true",
+    "collector., collector, true",
+    "collector.example, collector.example, true",
+    "192.0.2.1, 192.0.2.1, false",
+    "[2001:db8::1], 2001:db8, false"
+  })
+  void tells_the_endpoint_each_host_name_and_no_address(String host, String name, boolean isTold)
+      throws Exception {
+    assertThat(hellosTo(host).get(0).contains(name)).isEqualTo(isTold);
+  }
+
+  /** Returns the first TLS record of each connection, as a proxy on this machine sees it. */
+  private static List<String> hellosTo(String host) throws Exception {
     var hellos = new CopyOnWriteArrayList<String>();
     try (var proxy =
         new ScriptedServer(
@@ -138,9 +158,8 @@ class TransmissionOverTlsTest {
             })) {
       Sending.MESSAGE
           .through("https_proxy", "http://127.0.0.1:" + proxy.port())
-          .to("https://telemetry_svc/");
-      assertThat(proxy.connections).hasSize(2);
-      assertThat(hellos).filteredOn(hello -> hello.contains("telemetry_svc")).hasSize(1);
+          .to("https://" + host + "/");
+      return hellos;
     }
   }
 
