@@ -82,6 +82,18 @@ public final class NoticeReader {
    * @param product the id of the profile
    */
   public static Optional<Notices> read(byte[] body, String product) {
+    var read = parse(body).orElse(null);
+    var named = read == null ? "" : read.getKey();
+    var isOurs = named.equals(product) || (product.equals(NAMED_BY_SETTINGS) && !named.isEmpty());
+    return read != null && isOurs ? Optional.of(read.getValue()) : Optional.empty();
+  }
+
+  /** Returns whether a response body is a whole JSON object within the size limit. */
+  public static boolean isReadable(byte[] body) {
+    return parse(body).isPresent();
+  }
+
+  private static Optional<Map.Entry<String, Notices>> parse(byte[] body) {
     if (body.length > MAX_BODY_BYTES) {
       return Optional.empty();
     }
@@ -91,9 +103,7 @@ public final class NoticeReader {
         return Optional.empty();
       }
       var read = new NoticeReader(json).notices();
-      var named = read.getKey();
-      var isOurs = named.equals(product) || (product.equals(NAMED_BY_SETTINGS) && !named.isEmpty());
-      return isOurs && json.nextToken() == null ? Optional.of(read.getValue()) : Optional.empty();
+      return json.nextToken() == null ? Optional.of(read) : Optional.empty();
     } catch (JacksonException broken) {
       // The exception is not logged anywhere, since its message quotes the untrusted response.
       return Optional.empty();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import javax.net.ssl.SSLSocket;
@@ -97,7 +98,8 @@ final class Exchange implements Runnable {
    * OpenTelemetry rejection. If the body is missing or broken, the message counts as delivered.
    */
   private Outcome withBody(ResponseHead response, InputStream in) {
-    Outcome delivered = new Outcome.Delivered();
+    boolean isFetch = request instanceof NoticeRequest;
+    Outcome delivered = new Outcome.Delivered(Optional.empty(), isFetch);
     conclude(delivered);
     try {
       int maxBytes =
@@ -107,7 +109,8 @@ final class Exchange implements Runnable {
         return replace(
             new Outcome.Failed(Failure.of(Kind.RECORD_REJECTED), OptionalLong.empty(), true));
       } else if (request.asksForNotices()) {
-        return replace(new Outcome.Delivered(NoticeReader.read(body, request.product())));
+        boolean isUnread = isFetch && !response.saysNoBody() && !NoticeReader.isReadable(body);
+        return replace(new Outcome.Delivered(NoticeReader.read(body, request.product()), isUnread));
       }
     } catch (IOException cutOff) {
       swallowed.note("reading the response", cutOff);

@@ -11,11 +11,13 @@ public sealed interface Outcome {
    *
    * @param notices the advisories and support dates in the response; empty if it has none or none
    *     were requested
+   * @param isUnread whether the response to a {@link NoticeRequest} could not be read, so that it
+   *     is unknown whether the endpoint has notices
    */
-  record Delivered(Optional<Notices> notices) implements Outcome {
+  record Delivered(Optional<Notices> notices, boolean isUnread) implements Outcome {
 
     public Delivered() {
-      this(Optional.empty());
+      this(Optional.empty(), false);
     }
   }
 

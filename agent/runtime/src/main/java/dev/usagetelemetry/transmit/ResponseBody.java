@@ -11,16 +11,14 @@ import java.util.Locale;
  */
 final class ResponseBody {
 
-  private static final int NO_CONTENT = 204;
-
   private ResponseBody() {}
 
   /**
    * Reads at most {@code maxBytes} of the body that follows {@code head} in the stream. The result
-   * is empty for status 204 or an incomplete head.
+   * is empty if the head announces no body, or is incomplete.
    */
   static byte[] read(ResponseHead head, InputStream in, int maxBytes) throws IOException {
-    if (head.status() == NO_CONTENT || !head.isComplete()) {
+    if (head.saysNoBody() || !head.isComplete()) {
       return new byte[0];
     }
     var isChunked =

@@ -17,16 +17,18 @@ import java.util.Optional;
 record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
   /**
-   * The most bytes of a response head that are kept. The status line comes first, so a longer head
-   * loses only header fields.
+   * The most bytes of a response head that are kept. A front end's cookies and security policies
+   * can take several KiB. The status line comes first, so a longer head still has its status.
    */
-  private static final int MAX_HEAD_BYTES = 4096;
+  private static final int MAX_HEAD_BYTES = 64 * 1024;
 
   /**
    * This 1xx status counts as an error and not as an interim response, since the agent asks for no
    * other protocol.
    */
   private static final int SWITCHING_PROTOCOLS = 101;
+
+  private static final int NO_CONTENT = 204;
 
   /**
    * Reads the head of the final response, up to its blank line or the size limit. It reads byte by
@@ -49,6 +51,10 @@ record ResponseHead(int status, List<String> lines, boolean isComplete) {
 
   boolean isRedirect() {
     return status >= 300 && status <= 399;
+  }
+
+  boolean saysNoBody() {
+    return status == NO_CONTENT || field("content-length").equals(Optional.of("0"));
   }
 
   Optional<String> field(String name) {

@@ -143,7 +143,7 @@ class TransmissionTest {
 
   @Test
   void skips_interim_responses() throws Exception {
-    var early = "HTTP/1.1 103 Early Hints\r\nLink: " + "x".repeat(10_000) + "\r\n\r\n";
+    var early = "HTTP/1.1 103 Early Hints\r\nLink: " + "x".repeat(70_000) + "\r\n\r\n";
     assertThat(Sending.MESSAGE.answeredBy(early.repeat(20) + "HTTP/1.1 202\r\n\r\n"))
         .isEqualTo(DELIVERED);
   }

@@ -121,9 +121,11 @@ public final class NoticesCommand extends Command {
     if (outcome instanceof Outcome.Failed failed) {
       throw new Failed("could not ask " + asked + ": " + failed.failure().inDetail());
     }
-    return ((Outcome.Delivered) outcome)
-        .notices()
-        .orElseThrow(() -> new Failed(asked + " has no notices about " + id));
+    var answer = (Outcome.Delivered) outcome;
+    if (answer.isUnread()) {
+      throw new Failed("the answer of " + asked + " is incomplete, too long or no JSON object");
+    }
+    return answer.notices().orElseThrow(() -> new Failed(asked + " has no notices about " + id));
   }
 
   private void printVerdicts(Standing standing, RunningVersion running, LocalDate today) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.cli.CommandRun;
 import dev.usagetelemetry.notice.NoticeResponse;
 import dev.usagetelemetry.transmit.ScriptedServer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NoticesCommandTest {
 
-  private static final String ANSWER = "HTTP/1.1 200 OK\r\n\r\n" + NoticeResponse.TEXT;
+  private static final String OK = "HTTP/1.1 200 OK\r\n";
+  private static final String ANSWER = OK + "\r\n" + NoticeResponse.TEXT;
 
   @Test
   void lists_each_advisory_of_a_version_and_ends_with_1() throws Exception {
@@ -58,6 +60,37 @@ class NoticesCommandTest {
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
     assertThat(run.err()).contains("has no notices about tomcat");
+  }
+
+  @Test
+  void reads_the_notices_behind_long_header_fields() throws Exception {
+    var policy = "Content-Security-Policy: " + "cdn.example ".repeat(2_000) + "\r\n";
+    var length = "Content-Length: " + NoticeResponse.TEXT.length() + "\r\n";
+    var answer = OK + policy + length + "\r\n" + NoticeResponse.TEXT + "not the body";
+
+    assertThat(ask(answer, "kafka", "3.8.0").out()).contains("GHSA-83qj-6fr2-vhqg");
+  }
+
+  @Test
+  void does_not_take_an_unreadable_answer_for_one_without_notices() throws Exception {
+    for (var answer :
+        List.of(
+            OK + "Set-Cookie: " + "x".repeat(70_000) + "\r\n\r\n" + NoticeResponse.TEXT,
+            ANSWER.substring(0, 99),
+            ANSWER + " ".repeat(300_000),
+            OK + "Content-Length: 99\r\n\r\n",
+            OK + "\r\n<html>Please log in</html>")) {
+      var run = ask(answer, "kafka", "3.8.0");
+      assertThat(run.exit()).isEqualTo(1);
+      assertThat(run.err()).contains("is incomplete, too long or no JSON object");
+    }
+  }
+
+  @Test
+  void says_that_an_empty_answer_has_no_notices() throws Exception {
+    for (var answer : List.of("HTTP/1.1 204\r\n\r\n", OK + "Content-Length: 0\r\n\r\n")) {
+      assertThat(ask(answer, "kafka", "3.8.0").err()).contains("has no notices about kafka");
+    }
   }
 
   @Test
