@@ -28,6 +28,9 @@ public final class LedgerFiles {
    */
   private static final int MAX_FILE_BYTES = 8 * 1024 * 1024;
 
+  /** Far more than a full file has. Millions of short lines would fill the heap. */
+  private static final int MAX_LINES = 50_000;
+
   private static final int MAX_READ_ATTEMPTS = 20;
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
@@ -104,7 +107,14 @@ public final class LedgerFiles {
   }
 
   private static List<LedgerLine> lines(Path file) throws UnusableFile {
-    return LedgerLine.all(NamedFile.bytes(file.toFile(), MAX_FILE_BYTES));
+    var bytes = NamedFile.bytes(file.toFile(), MAX_FILE_BYTES);
+    var lineEnds = 0;
+    for (var each : bytes) {
+      if (each == '\n' && ++lineEnds > MAX_LINES) {
+        throw new UnusableFile("has more lines than a ledger can have");
+      }
+    }
+    return LedgerLine.all(bytes);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -21,6 +23,10 @@ public record Endpoint(URI uri) {
    *     may hold a secret
    */
   public Endpoint {
+    // URI accepts half of a surrogate pair, but fails to encode it.
+    if (!new String(uri.toString().getBytes(UTF_8), UTF_8).equals(uri.toString())) {
+      throw new IllegalArgumentException("is not a URL");
+    }
     uri = URI.create(uri.toASCIIString());
     String problem = problemWith(uri);
     if (problem != null) {

@@ -16,13 +16,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record HostAndPort(String host, int port, @Nullable String userInfo) {
 
+  /** The longest name that DNS allows, with its final dot. */
+  private static final int MAX_HOST_LENGTH = 254;
+
   /** Returns the host and port of a URL, or null if it has no valid host. */
   public static @Nullable HostAndPort of(URI uri) {
-    if (uri.getHost() != null) {
-      return new HostAndPort(uri.getHost(), uri.getPort(), uri.getRawUserInfo());
-    }
     String authority = uri.getRawAuthority();
-    return authority == null ? null : withUnderscore(authority);
+    HostAndPort parts =
+        uri.getHost() != null
+            ? new HostAndPort(uri.getHost(), uri.getPort(), uri.getRawUserInfo())
+            : authority == null ? null : withUnderscore(authority);
+    return parts == null || parts.host().length() > MAX_HOST_LENGTH ? null : parts;
   }
 
   public static boolean isWebPage(String text) {
@@ -41,10 +45,10 @@ public record HostAndPort(String host, int port, @Nullable String userInfo) {
    * for any other authority.
    */
   private static @Nullable HostAndPort withUnderscore(String authority) {
+    // The pattern repeats no group, since each repetition would take a frame of the stack.
     Matcher parts =
-        Pattern.compile("(?:(.*)@)?((?:[\\w-]+\\.)*[\\w-]+\\.?)(?::([0-9]{0,5}))?")
-            .matcher(authority);
-    if (!parts.matches() || parts.group(2).indexOf('_') < 0) {
+        Pattern.compile("(?:(.*)@)?([\\w-][\\w.-]*)(?::([0-9]{0,5}))?").matcher(authority);
+    if (!parts.matches() || parts.group(2).indexOf('_') < 0 || parts.group(2).contains("..")) {
       return null;
     }
     String port = parts.group(3);

@@ -3,6 +3,7 @@ package dev.usagetelemetry.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,23 @@ class EndpointTest {
         .isThrownBy(() -> Endpoint.of(url))
         .withMessage(problem)
         .withNoCause();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.", "my_svc.", "example."})
+  void rejects_a_host_that_is_too_long_for_dns(String label) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Endpoint.of("https://" + label.repeat(8_000) + "org/"))
+        .withMessage("has no valid host");
+  }
+
+  @Test
+  void rejects_half_of_a_surrogate_pair_and_encodes_a_whole_one() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Endpoint.of("https://example.org/\ud83d"))
+        .withMessage("is not a URL");
+    assertThat(Endpoint.of("https://example.org/\ud83d\ude00").pathAndQuery())
+        .isEqualTo("/%F0%9F%98%80");
   }
 
   @ParameterizedTest

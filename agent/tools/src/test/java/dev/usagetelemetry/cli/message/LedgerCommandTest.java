@@ -88,6 +88,13 @@ class LedgerCommandTest {
   }
 
   @Test
+  void verify_refuses_a_file_of_countless_empty_lines() throws Exception {
+    var empty = Files.writeString(folder.resolve("empty-lines"), "\n".repeat(100_000));
+    assertThat(CommandRun.of("ledger", "verify", empty).err())
+        .contains("has more lines than a ledger can have");
+  }
+
+  @Test
   void show_prints_a_message_with_its_outcome() throws Exception {
     var id = UUID.randomUUID();
     append(id, "kafka", "{\"version\":\"4.4.0\"}", null, List.of());
