@@ -77,6 +77,10 @@ class CommandLineTest {
           brand out.jar --alias vendor | brand: --alias and --storepass-env need --keystore. Try "brand --help".
           brand out.jar --set optout=true | brand: --set optout cannot be baked in. Try "brand --help".
           brand out.jar --keystore none.p12 | brand: --keystore needs --alias and --storepass-env. Try "brand --help".
+          brand out.jar --set endpoint= | brand: --set endpoint has no value. Try "brand --help".
+          brand out.jar --set consent="" | brand: --set consent has no value. Try "brand --help".
+          brand out.jar --set headers=Key=${env.TOKEN} | brand: --set headers has a placeholder ${...} that was not replaced. Try "brand --help".
+          brand out.jar --profile h2 --release 1.0.${build} | brand: --release has a placeholder ${...} that was not replaced. Try "brand --help".
           brand out.jar --set config=x | brand: --set config cannot be baked in. Try "brand --help".
           brand out.jar --set endpoint=http://x/ | brand: setting endpoint in --set must be https, since its host is not localhost, 127.x.x.x or [::1]. Try "brand --help".
           brand out.jar --set headers=Key | brand: setting headers in --set is not NAME=VALUE,NAME=VALUE. Try "brand --help".
@@ -86,6 +90,13 @@ class CommandLineTest {
           """)
   void wrong_usage_prints_one_line_and_exits_with_2(String line, String complaint) {
     assertThat(run(line)).isEqualTo(new CommandRun(2, "", complaint + "\n"));
+  }
+
+  @Test
+  void brand_refuses_a_name_that_the_jvm_could_not_decode() {
+    var run = run("brand out.jar --set company=M\uFFFD\uFFFDller");
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains("--set company", "locale", "LC_ALL=C.UTF-8");
   }
 
   @ParameterizedTest

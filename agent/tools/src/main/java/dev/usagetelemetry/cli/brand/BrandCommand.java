@@ -403,8 +403,13 @@ public final class BrandCommand extends Command {
     for (var setting : settings.entrySet()) {
       if (!Brand.mayHold(setting.getKey(), setting.getValue())) {
         throw usageError("--set " + setting.getKey() + " cannot be baked in");
+      } else if (Typed.word(setting.getValue()).isEmpty()) {
+        // An empty value is usually an unset variable, and would silently select the default.
+        throw usageError("--set " + setting.getKey() + " has no value");
       }
+      requireIntact("--set " + setting.getKey(), setting.getValue());
     }
+    requireIntact("--release", release);
     try {
       var read = new HashMap<>(settings);
       // Add a dummy endpoint if there is none, because settings such as "format" and "headers" are
@@ -413,6 +418,17 @@ public final class BrandCommand extends Command {
       Settings.read(null, Processing.NOTHING_SET, read);
     } catch (BadSetting bad) {
       throw usageError(bad.messageIn("--set"));
+    }
+  }
+
+  /** Fails if a value has not arrived as meant. It is not quoted, since it may be a secret. */
+  private void requireIntact(String option, String value) {
+    if (value.contains("${")) {
+      throw usageError(option + " has a placeholder ${...} that was not replaced");
+    } else if (value.indexOf('\uFFFD') >= 0) {
+      throw usageError(
+          "%s has characters that are not valid in the locale's encoding, %s; write them in UTF-8, and set LC_ALL=C.UTF-8"
+              .formatted(option, System.getProperty("native.encoding")));
     }
   }
 
