@@ -79,7 +79,32 @@ class BrandIT {
         new AgentTool(directory, without)
             .run("dictionary", "event-store", "--diff", jar.toString(), "--fail-on", "removed");
     assertThat(removed.err()).contains("parts.count was removed");
-    tool.succeed("dictionary %s --diff %s --fail-on added", EventStore.profile(), without);
+    for (var old : List.of(jar, without)) {
+      assertThat(tool.succeed("dictionary %s --diff %s", EventStore.profile(), old))
+          .startsWith("No changes");
+    }
+  }
+
+  @Test
+  void the_plain_jar_lists_only_the_changes_of_a_profile_since_a_branded_jar() throws Exception {
+    var text =
+        """
+        { "id": "shop", "product": "Shop",
+          "capture": { "shop": { "on": "exit of a.Shop.open()", "means": "started" } },
+          "message": { "lanes": { "count": "3" } } }
+        """;
+    var profile = Files.writeString(directory.resolve("shop.json"), text);
+    tool.succeed(
+        "brand %s --profile %s --profile hikaricp --release 1.0.0 --set privacy=strict",
+        jar, profile);
+    assertThat(tool.succeed("dictionary %s --diff %s", profile, jar)).startsWith("No changes");
+
+    Files.writeString(profile, text.replace("lanes", "tills"));
+    assertThat(tool.succeed("dictionary %s --diff %s", profile, jar).lines())
+        .filteredOn(line -> line.startsWith("- "))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("- added: tills"),
+            line -> assertThat(line).isEqualTo("- removed: lanes"));
   }
 
   private JsonNode messageThatTheDocumentsDescribe(Path branded) throws Exception {

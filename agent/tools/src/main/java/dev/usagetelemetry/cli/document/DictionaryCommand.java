@@ -4,14 +4,15 @@ import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.ListsOption;
+import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.settings.BadSetting;
+import dev.usagetelemetry.settings.Brand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,12 +103,10 @@ public final class DictionaryCommand extends Command {
     if (old == null && !forbidden.isEmpty()) {
       throw usageError("--fail-on needs --diff");
     }
+    var profile = lists.read(idOrFile(), err()).profile();
     var processing =
-        Processing.of(
-            lists.read(idOrFile(), err()).profile(),
-            facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts));
-    var id = processing.dictionary().profile().id();
-    var changes = old == null ? null : new FieldChanges(OldFields.in(old, id), processing.fields());
+        Processing.of(profile, facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts));
+    var changes = old == null ? null : changesSince(old, profile, processing);
     var changed = changes == null ? "" : changes.markdown();
     if (folder != null) {
       writeAll(folder, processing, changed);
@@ -117,10 +116,22 @@ public final class DictionaryCommand extends Command {
     } else {
       out().print(document(format, processing, changed));
     }
-    if (old != null && changes != null && !forbidden.isEmpty()) {
-      requireAllowed(changes, OldFields.unasked(old, processing.dictionary().profile()));
+    if (changes != null) {
+      requireAllowed(changes);
     }
     return SUCCESS;
+  }
+
+  /**
+   * Compares the fields with older ones. A jar without a brand takes that of the old jar, so that
+   * the vendor's settings and choice of components do not appear as changes of the profile.
+   */
+  private static FieldChanges changesSince(File old, Profile profile, Processing processing)
+      throws BadSetting, IOException {
+    var before = OldFields.in(old, profile.id());
+    var takesOldBrand = OldFields.isJar(old) && Brand.read().isEmpty();
+    return new FieldChanges(
+        before, takesOldBrand ? OldFields.ifBakedInto(old, profile) : processing.fields());
   }
 
   private String idOrFile() {
@@ -130,10 +141,9 @@ public final class DictionaryCommand extends Command {
         : BuiltIn.idOfProduct(typed.strip()).orElse(typed);
   }
 
-  private void requireAllowed(FieldChanges changes, Set<String> unasked) {
+  private void requireAllowed(FieldChanges changes) {
     var found =
         changes.all().stream()
-            .filter(change -> !unasked.contains(change.key()))
             .flatMap(
                 change ->
                     change.kinds().filter(forbidden::contains).map(kind -> kind.of(change.key())))
