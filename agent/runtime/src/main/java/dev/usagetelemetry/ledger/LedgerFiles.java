@@ -108,13 +108,18 @@ public final class LedgerFiles {
 
   private static List<LedgerLine> lines(Path file) throws UnusableFile {
     var bytes = NamedFile.bytes(file.toFile(), MAX_FILE_BYTES);
-    var lineEnds = 0;
-    for (var each : bytes) {
-      if (each == '\n' && ++lineEnds > MAX_LINES) {
-        throw new UnusableFile("has more lines than a ledger can have");
-      }
+    if (hasTooManyLines(bytes)) {
+      throw new UnusableFile("has more lines than a ledger can have");
     }
     return LedgerLine.all(bytes);
+  }
+
+  private static boolean hasTooManyLines(byte[] bytes) {
+    var lineEnds = 0;
+    for (var each : bytes) {
+      lineEnds += each == '\n' ? 1 : 0;
+    }
+    return lineEnds > MAX_LINES;
   }
 
   /**
@@ -153,7 +158,11 @@ public final class LedgerFiles {
     if (file.toFile().length() > MAX_FILE_BYTES) {
       throw new NotALedger();
     }
-    var lines = lines(file);
+    var bytes = NamedFile.bytes(file.toFile(), MAX_FILE_BYTES);
+    if (hasTooManyLines(bytes)) {
+      throw new NotALedger();
+    }
+    var lines = LedgerLine.all(bytes);
     var whole = lines.size();
     while (whole > 0 && lines.get(whole - 1).kind() == Kind.CUT_SHORT) {
       whole--;
