@@ -60,8 +60,9 @@ class ProxyFaultsIT extends Family {
     faults.add(answering("it stops in the middle of its headers", "HTTP/1.1 200 OK\r\nX:"));
     faults.add(
         NetFault.of(
-            "it lets us through with an answer of 8 KB",
-            answerThen("HTTP/1.1 200 OK\r\nX: " + "x".repeat(8192) + "\r\n\r\n", endpoint)));
+                "it lets us through with an answer of 8 KB",
+                answerThen("HTTP/1.1 200 OK\r\nX: " + "x".repeat(8192) + "\r\n\r\n", endpoint))
+            .countsAsSent());
     faults.add(
         NetFault.of(
             "it lets us through with an answer of a megabyte",
