@@ -54,7 +54,7 @@ final class ProcessMark implements AutoCloseable {
   private static final int SHARED = PreviewMark.SET;
 
   /**
-   * The value of the environment variable that identifies the processes we start. All three runs of
+   * The value of the environment variable that identifies the processes we start. All runs of
    * {@code verify} share it, because their outputs are compared and a server may print its
    * environment.
    */
