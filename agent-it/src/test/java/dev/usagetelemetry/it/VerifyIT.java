@@ -54,7 +54,8 @@ class VerifyIT {
   }
 
   @Test
-  void needs_no_fourth_run_for_the_jdks_default_log_and_a_line_during_the_stop() throws Exception {
+  void needs_no_second_run_with_the_agent_for_the_jdks_default_log_and_a_line_during_the_stop()
+      throws Exception {
     var result = verifyMoody("race", "crash");
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     assertThat(result.out()).contains("6 of 6 checks passed.");
@@ -76,6 +77,7 @@ class VerifyIT {
           """
           warn      | warn    | FAILED   standard output has 1 additional lines, the first: still
           throw     | throw   | additional lines, the first: java.lang.IllegalStateException
+          lose      | lose    | FAILED   standard output has 1 additional lines, the first: ERROR
           warn,halt | nothing | FAILED   exit status when asked to stop: 4; without the agent: 143
           warn      | halt    | FAILED   exit status when asked to stop: 4; without the agent: 143
           warn      | quit    | FAILED   the second run with the agent ended by itself
@@ -89,7 +91,7 @@ class VerifyIT {
   }
 
   @Test
-  void fails_for_a_connection_in_the_fourth_run() throws Exception {
+  void fails_for_a_connection_in_the_second_run_with_the_agent() throws Exception {
     try (var listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var result = verifyMoody("warn", "connect," + listening.getLocalPort());
       assertThat(result.out()).contains("FAILED   only with the agent, the process contacted ");
@@ -97,8 +99,23 @@ class VerifyIT {
     }
   }
 
+  @Test
+  void finds_a_line_that_has_the_shape_of_one_of_the_first_start() throws Exception {
+    var result = verifyMoody("corrupt", "corrupt", "-Dcreates=true");
+    assertThat(result.out()).contains("has 1 additional lines, the first: FATAL cache corrupted");
+  }
+
+  @Test
+  void finds_a_changed_word_and_nothing_else_if_the_start_outlasts_the_seconds() throws Exception {
+    var result = verifyMoody("degrade", "degrade", "-Ddelay=7");
+    assertThat(result.out())
+        .contains("has 1 additional lines, the first: state DEGRADED")
+        .contains("ok       exit status when asked to stop: 143; without the agent: 143");
+  }
+
   /** Verifies a server that does these things in its first and its second start with the agent. */
-  private JavaCommand.Result verifyMoody(String first, String second) throws IOException {
+  private JavaCommand.Result verifyMoody(String first, String second, String... options)
+      throws IOException {
     var classes = ClientSources.compile(Built.jdk(), ".", "commands/Moody.java", directory);
     var profile =
         Files.writeString(
@@ -112,6 +129,7 @@ class VerifyIT {
         seconds ->
             new JavaCommand(directory)
                 .option("-Dfolder=" + Files.createTempDirectory(directory, "starts"))
+                .option(options)
                 .main(classes.toString(), "Moody", first, second)
                 .underAgentTool("verify", seconds)
                 .variable("USAGE_TELEMETRY_PROFILES", profile.toString()));
@@ -213,7 +231,7 @@ class VerifyIT {
       throws IOException {
     for (var seconds = 6; ; seconds *= 2) {
       // The first run takes that time, and each of the others about three times as long at most.
-      var longest = Duration.ofSeconds(10L * seconds);
+      var longest = Duration.ofSeconds(13L * seconds);
       var result =
           command.with("--seconds=" + seconds).waitingUpTo(Wait.TIMEOUT.plus(longest)).run();
       if (!result.err().contains(timeRanOut) || longest.compareTo(Wait.TIMEOUT) > 0) {

@@ -22,6 +22,10 @@ final class OwnTexts {
   /** Finds the agent's logger, even if shortened, or the thread that logs, but no other thread. */
   private static final Pattern WRITER = Pattern.compile("telemetry(?!-)");
 
+  /** How the last two lines of an opted-out disclosure can begin. */
+  private static final List<String> LAST_LINES =
+      List.of(Disclosure.OPTED_OUT, Disclosure.NOT_SENT, Disclosure.MORE);
+
   private final List<String> lines;
   private final BitSet own = new BitSet();
 
@@ -41,10 +45,10 @@ final class OwnTexts {
     for (var at = 0; at < lines.size(); at = own.nextClearBit(at + 1)) {
       var line = line(at);
       // The disclosure begins with a line break, so its first line has only the log's prefix.
-      if (Disclosure.beginsIn(line(at + 1), line(at + 2), line(at + 3))) {
+      if (beginsDisclosure(at + 1, 1)) {
         own.set(at, endOfDisclosure(at + 4));
         gaps.add(new HashMap<>());
-      } else if (line.contains("Usage telemetry") || Disclosure.beginsIn(line, line, line)) {
+      } else if (line.contains("Usage telemetry") || beginsDisclosure(at, 0)) {
         own.set(at, endOfMessage(at + 1));
         gaps.add(new HashMap<>());
       } else if (line.contains(LogRoute.LOGGER)) {
@@ -59,9 +63,21 @@ final class OwnTexts {
     return own;
   }
 
+  /**
+   * Returns whether the disclosure's heading is in this line, with its underline and first sentence
+   * after it.
+   *
+   * @param step 1 if the log keeps a text's line breaks, and 0 if it prints the text in one line
+   */
+  private boolean beginsDisclosure(int at, int step) {
+    return line(at).contains(Disclosure.HEADING)
+        && line(at + step).contains(Disclosure.RULE)
+        && line(at + 2 * step).contains(Disclosure.DATA);
+  }
+
   private int endOfDisclosure(int from) {
     var end = from;
-    while (end < from + 2 && Disclosure.endsIn(line(end))) {
+    while (end < from + 2 && LAST_LINES.stream().anyMatch(line(end)::contains)) {
       end++;
     }
     return end;
