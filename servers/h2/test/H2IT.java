@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.Network;
@@ -96,6 +98,23 @@ class H2IT extends ServerTrial<H2> {
           {configuration: {insecure: false, allowOthers: true, createMissing: true,
              enablePgProtocol: true, enableWebConsole: true}}
           """);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void a_console_and_a_port_for_postgresql_count_until_the_program_stops_them(Run run)
+      throws Exception {
+    try (var receiver = new Receiver();
+        var program = server(run, directory).application(QuickSettings.reportingTo(receiver))) {
+      for (var kind : List.of("tcp", "web", "pg")) {
+        program.execute("start " + kind);
+      }
+      receiver.awaitNext("{configuration: {enablePgProtocol: true, enableWebConsole: true}}");
+      program.execute("stop web");
+      receiver.awaitNext("{configuration: {enablePgProtocol: true, enableWebConsole: false}}");
+      program.execute("stop pg");
+      receiver.awaitNext("{configuration: {enablePgProtocol: false}}");
     }
   }
 }
