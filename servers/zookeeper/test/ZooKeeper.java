@@ -96,6 +96,14 @@ final class ZooKeeper extends LoggedServer {
     return with("quorum.auth.enableSasl=TRUE", "fips-mode=false");
   }
 
+  /** Lets clients log in with SASL, and admits the others too. */
+  ZooKeeper withClientSasl() {
+    options.add("-Djava.security.auth.login.config=" + resource("client-jaas.conf"));
+    return with(
+        "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+        "fips-mode=false");
+  }
+
   ClientProgram client() throws IOException {
     return ClientProgram.start(
         directory(), clientClassPath(), "zookeeper/ZooKeeperClient.java", "127.0.0.1:" + port);

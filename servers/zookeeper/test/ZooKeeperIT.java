@@ -108,4 +108,13 @@ class ZooKeeperIT extends ServerTrial<ZooKeeper> {
             .with("enforce.auth.enabled=TRUE", "enforce.auth.schemes=digest"),
         "{configuration: {insecure: false, tls: false}}");
   }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void a_standalone_server_with_optional_sasl_is_not_insecure_and_cannot_be_reconfigured(Run run)
+      throws Exception {
+    assertReports(
+        server(run, directory).withClientSasl().with("reconfigEnabled=true"),
+        "{configuration: {insecure: false, tls: false, reconfiguration: false}}");
+  }
 }
