@@ -1,5 +1,9 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Built;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -25,6 +29,7 @@ final class ActiveMq extends LoggedServer {
   private List<String> connectors = List.of("tcp://127.0.0.1:PORT", "stomp://127.0.0.1:PORT");
   private String attributes = "";
   private String elements = "";
+  private boolean ownLogin;
 
   private ActiveMq(Run run, Path directory, Path store, String name, String network) {
     super("activemq", run, directory, "For help or more information please see");
@@ -62,6 +67,24 @@ final class ActiveMq extends LoggedServer {
     return this;
   }
 
+  /** Runs the program {@code OwnLogin} with the broker's jars. */
+  ActiveMq embeddedWithOwnLogin() {
+    ownLogin = true;
+    return this;
+  }
+
+  /** Asks the first connector for a web socket, and returns the protocol that it agrees to. */
+  String webSocketFor(String protocol) {
+    var socket =
+        HttpClient.newHttpClient()
+            .newWebSocketBuilder()
+            .subprotocols(protocol)
+            .buildAsync(URI.create("ws://127.0.0.1:" + ports.get(0)), new WebSocket.Listener() {})
+            .join();
+    socket.abort();
+    return socket.getSubprotocol();
+  }
+
   Stomp client() throws IOException {
     return new Stomp(ports.get(1), "PLANTED-client");
   }
@@ -73,6 +96,10 @@ final class ActiveMq extends LoggedServer {
         java(TO_FILE_AND_CONSOLE)
             .option("-Xmx200m", "-Dactivemq.base=" + directory())
             .option("-Dactivemq.data=" + directory());
+    if (ownLogin) {
+      var program = Built.source("activemq/OwnLogin.java").toString();
+      return command.main(classPath(), program, ports.get(0).toString(), ports.get(1).toString());
+    }
     return version().equals(DISTRIBUTED) ? fromDistribution(command) : fromJars(command);
   }
 

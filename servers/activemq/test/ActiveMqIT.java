@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
@@ -51,14 +53,30 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
           <filteredKahaDB><persistenceAdapter><kahaDB/></persistenceAdapter></filteredKahaDB>
         </filteredPersistenceAdapters></mKahaDB></persistenceAdapter>
         """;
-    assertReports(
+    var server =
         distribution()
             .listeningOn("ws://127.0.0.1:PORT")
-            .with("schedulerSupport='true'", stores + passwords(false)),
-        """
-        {configuration: {insecure: false, authentication: true, enableMqtt: true,
-           enableStomp: true, scheduler: true, store: 'MultiKahaDb'}}
-        """);
+            .with("schedulerSupport='true'", stores + passwords(false));
+    try (var node = RunningServer.start(server)) {
+      assertThat(server.webSocketFor("amqp")).isEqualTo("amqp");
+      node.awaitNext(
+          """
+          {configuration: {insecure: false, authentication: true, enableAmqp: true,
+             enableMqtt: true, enableStomp: true, scheduler: true, store: 'MultiKahaDb'}}
+          """);
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void an_unknown_plug_in_may_authenticate_and_a_stopped_connector_speaks_nothing(Run run)
+      throws Exception {
+    try (var node = RunningServer.start(server(run, directory).embeddedWithOwnLogin())) {
+      var message = node.awaitNext("{configuration: {enableOpenWire: true, enableStomp: false}}");
+      assertThat(message.get("configuration").propertyNames()).doesNotContain("insecure", "authentication");
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 
   @Test
@@ -93,6 +111,7 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
     var subscription = "activemq.subscriptionName:PLANTED-subscription";
     try (var client = node.server().client()) {
       client.send("SEND", "destination:/queue/PLANTED-queue");
+      client.send("SEND", "destination:/topic/ActiveMQ.Scheduler.Management");
       client.send("SUBSCRIBE", "id:1", "destination:/queue/PLANTED-queue");
       client.send("SUBSCRIBE", "id:2", "destination:/topic/PLANTED-topic", subscription);
       node.awaitNext(
