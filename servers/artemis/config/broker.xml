@@ -11,6 +11,7 @@
   </connectors>
   <acceptors>
     <acceptor name="PLANTED-acceptor">tcp://127.0.0.1:${port}?${acceptor}</acceptor>
+    ${stopped}
   </acceptors>
   ${special}
   <security-settings><security-setting match="#">
@@ -21,9 +22,12 @@
     <permission type="send" roles="PLANTED-role"/>
     <permission type="consume" roles="PLANTED-role"/>
   </security-setting></security-settings>
-  <address-settings><address-setting match="#">
-    <config-delete-diverts>FORCE</config-delete-diverts>
-  </address-setting></address-settings>
+  <address-settings>
+    <address-setting match="#"><config-delete-diverts>FORCE</config-delete-diverts></address-setting>
+    <address-setting match="PLANTED-retroactive">
+      <retroactive-message-count>1</retroactive-message-count>
+    </address-setting>
+  </address-settings>
   <addresses>
     <address name="PLANTED-from"><anycast><queue name="PLANTED-from"/></anycast></address>
     <address name="PLANTED-to"><anycast><queue name="PLANTED-to"/></anycast></address>

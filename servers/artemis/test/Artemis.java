@@ -1,5 +1,10 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import java.io.DataOutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import dev.usagetelemetry.it.process.Wait;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
@@ -45,6 +50,7 @@ final class Artemis extends LoggedServer {
   private final Path data;
   private final int port;
   private String acceptor = "protocols=CORE,STOMP";
+  private String stopped = "";
   private String other = "";
   private String special = "";
 
@@ -69,6 +75,15 @@ final class Artemis extends LoggedServer {
     var primary = new Artemis(run, directory.resolve("one"), store, ports.get(0));
     var backup = new Artemis(run, directory.resolve("two"), store, ports.get(1));
     return List.of(primary.inPair("primary", backup), backup.inPair("backup", primary));
+  }
+
+  /** Two brokers of one cluster, which admit anybody. The first has a bridge with three workers. */
+  static List<Artemis> cluster(Run run, Path directory) {
+    var one = alone(run, directory.resolve("one"));
+    var two = alone(run, directory.resolve("two"));
+    var open = "<security-enabled>false</security-enabled>";
+    var bridge = BRIDGE.replace("</password>", "</password><concurrency>3</concurrency>");
+    return List.of(one.inCluster(two.port, open + bridge), two.inCluster(one.port, open));
   }
 
   private Artemis inPair(String role, Artemis partner) {
@@ -103,6 +118,30 @@ final class Artemis extends LoggedServer {
   Artemis accepting(String options) {
     acceptor = options;
     return this;
+  }
+
+  /** Adds an acceptor for a protocol, which the broker does not start. */
+  Artemis notAccepting(String protocol) {
+    stopped =
+        "<acceptor name='PLANTED-stopped'>tcp://127.0.0.1:%s?protocols=%s;autoStart=false</acceptor>"
+            .formatted(Ports.free(1).get(0), protocol);
+    return this;
+  }
+
+  /** Publishes a retained message with MQTT 3.1.1, and returns when the broker has stored it. */
+  void retain(String topic) throws IOException {
+    try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout((int) Wait.TIMEOUT.toMillis());
+      var out = new DataOutputStream(socket.getOutputStream());
+      // CONNECT with a clean session and the client id "x".
+      out.write(new byte[] {0x10, 13, 0, 4, 'M', 'Q', 'T', 'T', 4, 2, 0, 60, 0, 1, 'x'});
+      assertThat(socket.getInputStream().readNBytes(4)).as("CONNACK").containsExactly(0x20, 2, 0, 0);
+      // PUBLISH with QoS 1 and RETAIN, the packet id 1, and one byte of payload.
+      out.write(new byte[] {0x33, (byte) (topic.length() + 5)});
+      out.writeUTF(topic);
+      out.write(new byte[] {0, 1, 'x'});
+      assertThat(socket.getInputStream().readNBytes(4)).as("PUBACK").containsExactly(0x40, 2, 0, 1);
+    }
   }
 
   Stomp client() throws IOException {
@@ -167,7 +206,7 @@ final class Artemis extends LoggedServer {
     configure(
         "etc/broker.xml",
         Map.of(
-            "data", data, "port", port, "acceptor", acceptor, "other", other, "special", special));
+            "data", data, "port", port, "acceptor", acceptor, "stopped", stopped, "other", other, "special", special));
   }
 
   /** Adds a divert to the configuration, which the broker reloads when it changes. */
