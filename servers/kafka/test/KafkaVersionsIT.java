@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.process.Ports;
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
@@ -46,6 +48,9 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
       node.receiver().awaitMatch(ExpectedMessage.part("{transactions: {Commit: '<positive>'}}"));
       node.receiver().awaitMatch(ExpectedMessage.part("{transactions: {Abort: '<positive>'}}"));
       node.awaitNext("{topics: {count: 1}}");
+      // Debezium and Cruise Control give their topics such names.
+      clients.createTopic("__PLANTED-heartbeat");
+      node.awaitNext("{topics: {count: 2}}");
     }
   }
 
@@ -165,7 +170,8 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
             .set("remote.log.metadata.manager.listener.name", "PLAINTEXT")
             .set("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
             .set("rlmm.config.remote.log.metadata.topic.num.partitions", "1"),
-        "{configuration: {tieredStorage: true}}");
+        // The broker has the one partition of its own topic for that storage.
+        "{configuration: {tieredStorage: true}, topics: {count: 0, localPartitionCount: 1}}");
   }
 
   @Test
@@ -205,5 +211,31 @@ class KafkaVersionsIT extends ServerTrial<Kafka> {
         node.assertNothingLeftOutOrLeaked();
       }
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void tls_between_brokers_does_not_make_a_plain_listener_for_clients_secure(Run run)
+      throws Exception {
+    var broker = withPlainListenerAndTls(run).set("inter.broker.listener.name", "SSL");
+    try (var node = RunningServer.start(broker)) {
+      var message = node.awaitNext("{configuration: {brokerRole: true}}");
+      assertThat(message.get("configuration").propertyNames()).doesNotContain("insecure");
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void tls_for_clients_makes_a_broker_secure_beside_a_plain_listener() throws Exception {
+    assertReports(withPlainListenerAndTls(newest()), "{configuration: {insecure: false}}");
+  }
+
+  private Kafka withPlainListenerAndTls(Run run) throws IOException {
+    var keys = Certificate.createIn(directory).toString();
+    var broker = server(run, directory).alsoListening("SSL://127.0.0.1:" + Ports.free(1).get(0));
+    for (var store : List.of("ssl.keystore", "ssl.truststore")) {
+      broker.set(store + ".location", keys).set(store + ".password", Certificate.PASSWORD);
+    }
+    return broker;
   }
 }
