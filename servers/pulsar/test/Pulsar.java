@@ -35,13 +35,14 @@ final class Pulsar extends LoggedServer {
     return this;
   }
 
-  /** A client of its web service. */
+  /** A client of its web service and its broker. */
   ClientProgram client() throws IOException {
     return ClientProgram.start(
         network.join(new JavaCommand(directory())),
-        directory().toString(),
+        classPath(),
         "pulsar/PulsarUser.java",
-        "http://127.0.0.1:" + ports.get(1));
+        "http://127.0.0.1:" + ports.get(1),
+        "pulsar://127.0.0.1:" + ports.get(0));
   }
 
   @Override

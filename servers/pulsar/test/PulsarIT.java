@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.Wait;
 import org.junit.jupiter.api.Test;
 
@@ -20,10 +21,16 @@ class PulsarIT extends ServerTrial<Pulsar> {
       Wait.patiently("the default namespace")
           .untilAsserted(() -> client.execute("GET /admin/v2/namespaces/public/default"));
       client.execute("PUT " + TOPIC);
+      client.execute("READ PLANTED-topic");
+      client.execute("PUT " + TOPIC + "/compaction");
+      Wait.patiently("the subscription of the compaction")
+          .untilAsserted(
+              () -> client.execute("GET " + TOPIC + "/subscription/__compaction/properties"));
       client.execute("PUT " + TOPIC + "/subscription/PLANTED-one");
       client.execute("PUT " + TOPIC + "/subscription/PLANTED-two");
       node.awaitNext(
           "{persistentSubscriptions: {count: 2, activeCount: 0}, topics: {persistentCount: 1}}");
+      client.execute("CLOSE");
       client.execute("DELETE " + TOPIC + "/subscription/PLANTED-two");
       node.awaitNext("{persistentSubscriptions: {count: 1}}");
       client.execute("DELETE " + TOPIC + "?force=true");
@@ -51,13 +58,19 @@ class PulsarIT extends ServerTrial<Pulsar> {
   }
 
   @Test
-  void a_broker_that_the_extensible_load_manager_elects_leads() throws Exception {
+  void a_broker_that_the_extensible_load_manager_elects_leads_and_a_further_port_has_tls()
+      throws Exception {
+    Certificate.export(Certificate.createIn(directory));
     var manager = BROKER + "loadbalance.extensions.ExtensibleLoadManagerImpl";
     assertReports(
-        server(newest(), directory).with("loadManagerClassName=" + manager),
+        server(newest(), directory)
+            .with("loadManagerClassName=" + manager)
+            .with("bindAddresses=PLANTED:pulsar+ssl://127.0.0.1:6651")
+            .with("tlsKeyFilePath=" + directory.resolve("key.pem"))
+            .with("tlsCertificateFilePath=" + directory.resolve("authority.pem")),
         """
         {cluster: {leaderId: '<same as /cluster/nodeId>', nodeState: 'Leader'},
-         configuration: {loadManager: 'Extensible'}}
+         configuration: {insecure: false, loadManager: 'Extensible'}}
         """);
   }
 }
