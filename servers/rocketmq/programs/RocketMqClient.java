@@ -10,7 +10,8 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /**
  * Uses a RocketMQ: {@code send TOPIC}, {@code subscribe TOPIC GROUP}, {@code leave GROUP}, {@code
- * drop GROUP}.
+ * drop GROUP}. Its producer traces messages. {@code registered PREFIX} fails unless the broker knows
+ * a group of producers with such a name.
  */
 public final class RocketMqClient {
 
@@ -22,7 +23,7 @@ public final class RocketMqClient {
   private RocketMqClient() {}
 
   public static void main(String[] addresses) throws Exception {
-    var producer = new DefaultMQProducer("PLANTED-producers");
+    var producer = new DefaultMQProducer("PLANTED-producers", true, null);
     producer.setNamesrvAddr(addresses[0]);
     producer.setMqClientApiTimeout(TIMEOUT_MILLIS);
     producer.start();
@@ -50,6 +51,11 @@ public final class RocketMqClient {
       }
       case "leave" -> CONSUMERS.remove(words[1]).shutdown();
       case "drop" -> admin.deleteSubscriptionGroup(addresses[1], words[1], true);
+      case "registered" ->
+          admin.getAllProducerInfo(addresses[1]).getData().keySet().stream()
+              .filter(group -> group.startsWith(words[1]))
+              .findAny()
+              .orElseThrow();
       default -> throw new IllegalArgumentException(words[0]);
     }
   }

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import java.util.List;
+import dev.usagetelemetry.it.process.Wait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.assertion.AgentPromises;
@@ -24,11 +26,16 @@ class RocketMqIT extends ServerTrial<RocketMq.NameServer> {
       broker.awaitRole("broker");
       names.awaitNext("{routes: {brokerCount: 1, clusterCount: 1}}");
       client.execute("send PLANTED-topic");
+      // RocketMQ's tools and its dashboard consume in this group.
+      client.execute("subscribe PLANTED-topic TOOLS_CONSUMER");
       client.execute("subscribe PLANTED-topic PLANTED-group");
+      for (var group : List.of("PLANTED-producers", "CLIENT_INNER", "_INNER_TRACE")) {
+        Wait.patiently(group).untilAsserted(() -> client.execute("registered " + group));
+      }
       broker.awaitNext(
           """
           {persistentSubscriptions: {count: 1, onlineCount: 1}, topics: {count: 1},
-           producers: {groupCount: '<positive>'}}
+           producers: {groupCount: 1}}
           """);
       client.execute("leave PLANTED-group");
       broker.awaitNext("{persistentSubscriptions: {onlineCount: 0}}");
@@ -67,14 +74,25 @@ class RocketMqIT extends ServerTrial<RocketMq.NameServer> {
   }
 
   @Test
-  void a_broker_that_dledger_elects_leads() throws Exception {
-    assertReports(
-        broker("enableDLegerCommitLog=true", "dLegerGroup=PLANTED-group", "dLegerSelfId=n0")
-            .with("dLegerPeers=n0-127.0.0.1:40911"),
-        """
-        {cluster: {nodeState: 'Leader'},
-         configuration: {enableDLedger: true, synchronousReplication: true}}
-        """);
+  void a_broker_that_dledger_elects_leads_and_leaves_its_files_and_their_flush_to_dledger()
+      throws Exception {
+    try (var names = RunningServer.start(server(newest(), directory))) {
+      var server =
+          new RocketMq.Broker(names.server(), directory.resolve("broker"))
+              .with("enableDLegerCommitLog=true", "dLegerGroup=PLANTED-group", "dLegerSelfId=n0")
+              .with("dLegerPeers=n0-127.0.0.1:40911", "flushDiskType=SYNC_FLUSH");
+      try (var broker = RunningServer.start(server);
+          var client = server.client()) {
+        Wait.patiently("a leader").untilAsserted(() -> client.execute("send PLANTED-topic"));
+        broker.awaitNext(
+            """
+            {cluster: {nodeState: 'Leader'}, database: {activeChunkNumber: 0},
+             configuration: {enableDLedger: true, synchronousReplication: true,
+               synchronousFlush: false}}
+            """);
+        broker.assertNothingLeftOutOrLeaked();
+      }
+    }
   }
 
   /** A broker whose name server does not run; it starts all the same. */
