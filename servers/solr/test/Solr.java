@@ -56,10 +56,11 @@ final class Solr extends LoggedServer {
     return this;
   }
 
-  Solr withTls() throws IOException {
+  /** Adds TLS with one of the files for Jetty in its folder. */
+  Solr withTls(String file) throws IOException {
     var values =
         Map.of("keys", Certificate.createIn(directory()), "password", Certificate.PASSWORD);
-    jettyFiles.add(configure("jetty-ssl.xml", values).toString());
+    jettyFiles.add(configure(file, values).toString());
     servesAnybody = false;
     return this;
   }
@@ -68,6 +69,12 @@ final class Solr extends LoggedServer {
   Solr withSecurity() throws IOException {
     configure("PLANTED-home/security.json", Map.of());
     servesAnybody = false;
+    return this;
+  }
+
+  /** Gives a standalone Solr users, and lets it serve requests without credentials too. */
+  Solr withUsersAndGuests() throws IOException {
+    Files.copy(resource("guests.json"), Files.createDirectories(home()).resolve("security.json"));
     return this;
   }
 

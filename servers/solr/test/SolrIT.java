@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.usagetelemetry.it.artifact.Run;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,11 +59,22 @@ class SolrIT extends ServerTrial<Solr> {
     }
   }
 
-  @Test
-  void tls_alone_makes_it_secure() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"jetty-ssl.xml", "jetty-optional-ssl.xml"})
+  void tls_alone_makes_it_secure(String file) throws Exception {
     assertReports(
-        server(newest(), directory).withTls(),
+        server(newest(), directory).withTls(file),
         "{configuration: {insecure: false, authentication: false}}");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void requests_need_no_authentication_if_it_admits_unknown_users(Run run) throws Exception {
+    try (var node = RunningServer.start(server(run, directory).withUsersAndGuests())) {
+      node.server().user().send("GET", "/cores");
+      node.awaitNext("{configuration: {insecure: false, authentication: false}}");
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 
   @Test
