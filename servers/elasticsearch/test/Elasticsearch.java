@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import org.jspecify.annotations.Nullable;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -16,6 +17,7 @@ final class Elasticsearch extends LoggedServer {
   private static final String OPEN = "xpack.security.enabled: false";
 
   private final SearchNode node;
+  private @Nullable Path homeWithPlugin;
 
   private Elasticsearch(Run run, SearchNode node) throws IOException {
     // Elasticsearch 8 has a SecurityManager, which JDK 24 no longer has.
@@ -48,6 +50,16 @@ final class Elasticsearch extends LoggedServer {
     return this;
   }
 
+  /** Installs a plug-in of another maker that demands a login. */
+  Elasticsearch withOwnLogin() throws IOException {
+    homeWithPlugin = node.installOwnLogin(id(), run(), files());
+    return this;
+  }
+
+  private Path home() throws IOException {
+    return homeWithPlugin == null ? files() : homeWithPlugin;
+  }
+
   SearchNode node() {
     return node;
   }
@@ -76,7 +88,7 @@ final class Elasticsearch extends LoggedServer {
         "-javaagent:" + Built.agent() + (settings.isEmpty() ? "" : "=" + settings));
     return new JavaCommand(directory())
         .under(SearchNode.asUnprivilegedUser())
-        .program(Path.of("bash"), files().resolve("bin/elasticsearch").toString())
+        .program(Path.of("bash"), home().resolve("bin/elasticsearch").toString())
         .variable("ES_JAVA_HOME", run().jdk().toString())
         .variable("ES_PATH_CONF", config.toString())
         .variable("ES_JAVA_OPTS", "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1")
@@ -93,7 +105,7 @@ final class Elasticsearch extends LoggedServer {
    * @param config the folder of elasticsearch.yml
    */
   private JavaCommand program(JavaCommand command, String name, Path config) throws IOException {
-    var home = files();
+    var home = home();
     return command
         .on(run().jdk())
         .under("env", "--chdir=" + home)

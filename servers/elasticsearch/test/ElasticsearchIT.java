@@ -90,7 +90,7 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
   @Test
   void a_node_with_tls_and_without_roles_says_so() throws Exception {
     Certificate.export(Certificate.createIn(directory.resolve("config")));
-    assertReports(
+    var server =
         Elasticsearch.stock(newest(), directory)
             .with(
                 "node.roles: []",
@@ -99,10 +99,24 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
             .with("xpack.security.enabled: true", "xpack.security.http.ssl.enabled: true")
             .with(
                 "xpack.security.http.ssl.key: key.pem",
-                "xpack.security.http.ssl.certificate: authority.pem"),
-        """
-        {configuration: {masterRole: false, dataRole: false, ingestRole: false, memoryLock: true,
-          insecure: false, httpTls: true}}
-        """);
+                "xpack.security.http.ssl.certificate: authority.pem");
+    // It has never had a master, so its cluster has no id yet.
+    try (var node = RunningServer.start(server)) {
+      var message = node.awaitNext("""
+              {configuration: {masterRole: false, dataRole: false, ingestRole: false, memoryLock: true,
+                insecure: false, httpTls: true}}
+              """);
+      assertThat(message.get("database").propertyNames()).doesNotContain("firstEpochId");
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void the_plug_in_of_another_maker_may_have_users_and_tls() throws Exception {
+    try (var node = RunningServer.start(server(newest(), directory).withOwnLogin())) {
+      var message = node.awaitNext("{configuration: {pluginCount: 1}}");
+      assertThat(message.get("configuration").propertyNames()).doesNotContain("insecure", "httpTls");
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 }

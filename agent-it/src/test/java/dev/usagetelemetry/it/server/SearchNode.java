@@ -2,6 +2,9 @@ package dev.usagetelemetry.it.server;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.it.artifact.Run;
+import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +98,39 @@ record SearchNode(Path directory, int httpPort, List<String> settings) {
     }
     Files.write(config.resolve(file), settings);
     return config;
+  }
+
+  /**
+   * Copies a distribution into the node's directory, and installs the plug-in {@code OwnLogin} from
+   * the server's programs there.
+   *
+   * @param server id of its profile
+   * @return the copy
+   */
+  Path installOwnLogin(String server, Run run, Path distribution) throws IOException {
+    var home = directory.resolve("home");
+    try (var files = Files.walk(distribution)) {
+      for (var file : files.toList()) {
+        Files.copy(file, home.resolve(distribution.relativize(file)));
+      }
+    }
+    var classes = directory.resolve("classes");
+    ClientSources.compile(
+        run.jdk(), home.resolve("lib") + "/*", server + "/OwnLogin.java", classes);
+    var plugin = Files.createDirectories(home.resolve("plugins/own-login"));
+    new JavaCommand(classes)
+        .program(run.jdk().resolve("bin/jar"), "cf", plugin.resolve("login.jar").toString(), ".")
+        .succeed();
+    Files.write(
+        plugin.resolve("plugin-descriptor.properties"),
+        List.of(
+            "name=own-login",
+            "description=Demands a login",
+            "version=1",
+            "classname=planted.OwnLogin",
+            "java.version=17",
+            server + ".version=" + run.version()));
+    return home;
   }
 
   /**

@@ -1,0 +1,32 @@
+package planted;
+
+import java.util.List;
+import org.elasticsearch.action.ActionListener;
+import org.elasticsearch.action.ActionRequest;
+import org.elasticsearch.action.support.ActionFilter;
+import org.elasticsearch.plugins.ActionPlugin;
+import org.elasticsearch.plugins.NetworkPlugin;
+import org.elasticsearch.plugins.Plugin;
+
+/** A plug-in of another maker that refuses to create an index for a client without a login. */
+public final class OwnLogin extends Plugin implements ActionPlugin, NetworkPlugin {
+
+  @Override
+  public List<ActionFilter> getActionFilters() {
+    return List.of(
+        new ActionFilter.Simple() {
+          @Override
+          public int order() {
+            return 0;
+          }
+
+          @Override
+          protected boolean apply(String action, ActionRequest request, ActionListener<?> answer) {
+            if (action.equals("indices:admin/create")) {
+              throw new SecurityException("no login");
+            }
+            return true;
+          }
+        });
+  }
+}
