@@ -21,6 +21,7 @@ final class OpenSearch extends LoggedServer {
   private final SearchNode node;
   private boolean warningsOnly;
   private @Nullable SecurityPlugin security;
+  private @Nullable Path homeWithPlugin;
 
   private OpenSearch(Run run, SearchNode node) throws IOException {
     super(
@@ -80,6 +81,16 @@ final class OpenSearch extends LoggedServer {
     return this;
   }
 
+  /** Installs a plug-in of another maker that demands a login. */
+  OpenSearch withOwnLogin() throws IOException {
+    homeWithPlugin = node.installOwnLogin(id(), run(), files());
+    return this;
+  }
+
+  private Path home() throws IOException {
+    return homeWithPlugin == null ? files() : homeWithPlugin;
+  }
+
   HttpUser user() {
     return node.user();
   }
@@ -99,7 +110,7 @@ final class OpenSearch extends LoggedServer {
 
   @Override
   public JavaCommand command() throws IOException {
-    var distribution = security == null ? files() : SecurityPlugin.distribution();
+    var distribution = security == null ? home() : SecurityPlugin.distribution();
     var config = node.writeSettings("opensearch.yml");
     var logging = Files.readString(distribution.resolve("config/log4j2.properties"));
     Files.writeString(

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.WarningsOnly;
@@ -82,13 +83,27 @@ class OpenSearchIT extends ServerTrial<OpenSearch> {
 
   @Test
   void tls_between_nodes_alone_is_insecure_and_the_older_keys_for_roles_count() throws Exception {
-    assertReports(
+    var server =
         OpenSearch.withTransportTlsOnly(directory)
             .with("node.master: false", "node.data: false", "node.ingest: false")
-            .with("discovery.initial_state_timeout: 0s"),
-        """
-        {configuration: {insecure: true, clusterManagerRole: false, dataRole: false,
-          ingestRole: false, pluginCount: 1}}
-        """);
+            .with("discovery.initial_state_timeout: 0s");
+    // It has never had a cluster manager, so its cluster has no id yet.
+    try (var node = RunningServer.start(server)) {
+      var message = node.awaitNext("""
+              {configuration: {insecure: true, clusterManagerRole: false, dataRole: false,
+                ingestRole: false, pluginCount: 1}}
+              """);
+      assertThat(message.get("database").propertyNames()).doesNotContain("firstEpochId");
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void the_plug_in_of_another_maker_may_have_users() throws Exception {
+    try (var node = RunningServer.start(server(newest(), directory).withOwnLogin())) {
+      var message = node.awaitNext("{configuration: {pluginCount: 1}}");
+      assertThat(message.get("configuration").propertyNames()).doesNotContain("insecure");
+      node.assertNothingLeftOutOrLeaked();
+    }
   }
 }
