@@ -62,7 +62,7 @@ class TrinoIT extends ServerTrial<Trino> {
   }
 
   @Test
-  void a_worker_with_authentication_behind_a_proxy_is_secure_without_tls() throws Exception {
+  void a_worker_with_optional_authentication_behind_a_proxy_is_secure_without_tls() throws Exception {
     var key = Files.writeString(directory.resolve("key"), "UExBTlRFRC1rZXk".repeat(4));
     assertReports(
         server(newest(), directory)
@@ -71,6 +71,7 @@ class TrinoIT extends ServerTrial<Trino> {
                 "catalog.management=DYNAMIC",
                 "http-server.process-forwarded=true",
                 "http-server.authentication.type=JWT",
+                "http-server.authentication.allow-insecure-over-http=true",
                 "http-server.authentication.jwt.key-file=" + key,
                 "internal-communication.shared-secret=PLANTED-secret"),
         "{configuration: {coordinator: false, insecure: false, dynamicCatalogs: true}}");
