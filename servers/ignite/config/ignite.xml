@@ -16,6 +16,7 @@
       <bean class="org.apache.ignite.configuration.ConnectorConfiguration">
         <property name="port" value="${rest}"/>
         <property name="portRange" value="0"/>
+        <property name="sslFactory" ref="restKeys"/>
       </bean>
     </property>
     <property name="gridLogger">
@@ -43,6 +44,7 @@
     </property>
     <property name="clientConnectorConfiguration" ref="connector"/>
   </bean>
+  <bean id="restKeys" class="org.apache.ignite.ssl.SslContextFactory"/>
   <bean id="storage" class="org.apache.ignite.configuration.DataStorageConfiguration">
     <property name="defaultDataRegionConfiguration" ref="region"/>
     <property name="walSegmentSize" value="4194304"/>

@@ -18,7 +18,7 @@ import org.apache.ignite.spi.discovery.tcp.ipfinder.vm.TcpDiscoveryVmIpFinder;
 /**
  * Uses Ignite as a thin client, {@code cache NAME}, {@code destroy NAME}, {@code listen NAME},
  * {@code unlisten NAME}, {@code sql STATEMENT}, and as a client node of the cluster, {@code join
- * NAME}, {@code deploy NAME}, {@code cancel NAME}, {@code leave NAME}.
+ * NAME}, {@code deploy NAME}, {@code cancel NAME}, {@code count NAME}, {@code leave NAME}.
  */
 public final class IgniteUser {
 
@@ -51,6 +51,7 @@ public final class IgniteUser {
       case "join" -> node = Ignition.start(clientNode(name));
       case "deploy" -> node.services().deployClusterSingleton(name, service());
       case "cancel" -> node.services().cancel(name);
+      case "count" -> node.atomicLong(name, 0, true).incrementAndGet();
       case "leave" -> node.close();
       default -> throw new IllegalArgumentException(line);
     }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.endpoint.Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
@@ -31,6 +32,8 @@ class IgniteIT extends ServerTrial<Ignite> {
       client.execute("sql CREATE TABLE planted_table (id INT PRIMARY KEY, v VARCHAR)");
       client.execute("sql CREATE INDEX planted_index ON planted_table (v)");
       client.execute("join PLANTED-client");
+      // Ignite keeps such counters in a cache group of its own.
+      client.execute("count PLANTED-counter");
       client.execute("deploy PLANTED-service");
       node.awaitNext(
           """
@@ -164,5 +167,15 @@ class IgniteIT extends ServerTrial<Ignite> {
         Ignite.persistent(newest(), directory)
             .with("node.authenticationEnabled=true", "storage.walMode=BACKGROUND"),
         "{configuration: {insecure: false, walMode: 'Background'}}");
+  }
+
+  @Test
+  void a_node_whose_connector_for_rest_has_keys_of_its_own_is_not_insecure() throws Exception {
+    var keys = Certificate.createIn(directory);
+    var server = server(newest(), directory).with("node.connectorConfiguration.sslEnabled=true");
+    for (var store : List.of("restKeys.keyStore", "restKeys.trustStore")) {
+      server.with(store + "FilePath=" + keys, store + "Password=" + Certificate.PASSWORD);
+    }
+    assertReports(server, "{configuration: {insecure: false, enableRestConnector: true}}");
   }
 }
