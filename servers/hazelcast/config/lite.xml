@@ -17,5 +17,6 @@
     <rest-api enabled="true"/>
     <memcache-protocol enabled="true"/>
   </network>
+  <jet enabled="false" resource-upload-enabled="true"/>
   <lite-member enabled="true"/>
 </hazelcast>

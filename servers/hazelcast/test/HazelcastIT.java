@@ -162,7 +162,7 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
       node.awaitNext(
           """
           {configuration: {liteMember: true, liteMemberCount: 1, multicastJoin: true, jet: false,
-             enableRestApi: true, enableMemcacheProtocol: true}}
+             jetResourceUpload: false, enableRestApi: true, enableMemcacheProtocol: true}}
           """);
       node.assertNothingLeftOutOrLeaked();
     }
