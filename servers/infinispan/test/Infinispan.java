@@ -84,6 +84,12 @@ final class Infinispan extends LoggedServer {
         "127.0.0.1:" + endpoint);
   }
 
+  /** Stops the connector for Hot Rod, as an administrator does. */
+  void stopHotRod() throws IOException, InterruptedException {
+    new HttpUser("http://127.0.0.1:" + endpoint + "/rest/v2/server/connectors/")
+        .send("POST", "HotRod-hotrod-default?action=stop");
+  }
+
   /** Its start program, or its command line, connected to this server. */
   @Override
   public JavaCommand tool(JavaCommand command, String line) throws IOException {

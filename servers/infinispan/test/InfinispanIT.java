@@ -48,6 +48,9 @@ class InfinispanIT extends ServerTrial<Infinispan> {
     node.awaitNext("{connections: {count: 0}}");
     var script = Files.writeString(directory.resolve("script"), "describe caches/PLANTED-d\n");
     Silence.in(directory).assertSameAnswer("CLI -f " + script, "NON_XA", node.server()::tool);
+
+    node.server().stopHotRod();
+    node.awaitNext("{configuration: {enableHotRod: false, enableRest: true}}");
   }
 
   @Test
