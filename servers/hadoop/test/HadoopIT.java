@@ -81,6 +81,21 @@ class HadoopIT extends ServerTrial<Hadoop> {
   }
 
   @Test
+  void it_cannot_know_whether_blocks_are_encrypted_if_each_client_chooses() throws Exception {
+    try (var kerberos = new Kerberos(directory.resolve("kerberos"));
+        var node =
+            RunningServer.start(
+                server(newest(), directory)
+                    .asOneOfAPair()
+                    .with(kerberos)
+                    .with("dfs.data.transfer.protection=privacy,authentication"))) {
+      var message = node.awaitNext("{configuration: {insecure: false}}");
+      assertThat(message.get("configuration").propertyNames()).doesNotContain("encryptDataTransfer");
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
   void an_observer_is_a_read_only_replica() throws Exception {
     assertReports(
         server(newest(), directory)
