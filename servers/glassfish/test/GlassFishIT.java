@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.WebArchive;
+import dev.usagetelemetry.it.assertion.OurLines;
+import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.process.Wait;
 import java.nio.file.Files;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,14 +47,34 @@ class GlassFishIT extends ServerTrial<GlassFish> {
   }
 
   @Test
-  void a_payara_server_sends_without_a_version_until_its_phone_home_is_disabled() throws Exception {
+  void a_payara_server_reports_neither_as_glassfish_nor_as_its_grid_or_its_database()
+      throws Exception {
     var payara = GlassFish.payaraServer(Run.newest("payara-micro"), directory);
     try (var node = RunningServer.start(payara)) {
-      assertThat(node.receiver().awaitAny().propertyNames())
-          .contains("uptime")
-          .doesNotContain("version");
+      // The first connection starts H2's server.
+      payara.administer("ping-connection-pool H2Pool");
+      // Outlasts the minute for which the agent waits for a server whose classes are loaded.
+      Wait.pause(Duration.ofSeconds(70));
+
+      assertThat(node.process().isAlive()).isTrue();
+      assertThat(node.receiver().bodies()).isEmpty();
+      assertThat(OurLines.in(payara.logFile() + node.process().console())).isEmpty();
+    }
+  }
+
+  @Test
+  void a_payara_server_that_is_named_sends_until_its_phone_home_is_disabled() throws Exception {
+    var payara = GlassFish.payaraServer(Run.newest("payara-micro"), directory);
+    try (var receiver = payara.receiver();
+        var process = payara.start(QuickSettings.reportingTo(receiver) + ",product=Payara")) {
+      assertThat(receiver.awaitAny().propertyNames())
+          .containsExactly("uptime", "environment", "components");
+      assertThat(String.join("\n", receiver.headerFields()) + receiver.bodies())
+          .doesNotContainIgnoringCase("glassfish");
+      assertThat(process.console()).contains("collects usage data about Payara");
+
       payara.administer("disable-phone-home");
-      OwnSwitch.assertStopsSending(node.process(), node.receiver(), SWITCH);
+      OwnSwitch.assertStopsSending(process, receiver, SWITCH);
     }
   }
 

@@ -90,7 +90,11 @@ class OwnLogFileIT {
               : new GlassFish(Run.newest("glassfish"), Files.createDirectory(folder));
       try (var receiver = server.receiver()) {
         var ledger = folder.resolve("ledger");
-        server.daemon().agent(QuickSettings.reportingTo(receiver) + ",ledger=" + ledger).succeed();
+        var name = product.equals("payara") ? ",product=Payara" : "";
+        server
+            .daemon()
+            .agent(QuickSettings.reportingTo(receiver) + ",ledger=" + ledger + name)
+            .succeed();
         // A message or two may have been shown to asadmin while it waited for the start.
         var early = receiver.bodies().size();
         Wait.until(

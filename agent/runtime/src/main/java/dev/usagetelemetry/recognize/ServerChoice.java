@@ -33,7 +33,7 @@ public final class ServerChoice {
       Profiles profiles, Map<String, Server> servers, Settings settings, ProcessValues process) {
     this.profiles = profiles;
     this.settings = settings;
-    this.starts = new Starts(profiles, servers);
+    this.starts = new Starts(profiles, servers, settings.brandedFor());
     this.eligibility = new Eligibility(profiles, settings, process);
     this.ranking = new Ranking(profiles, settings.brandedFor());
   }

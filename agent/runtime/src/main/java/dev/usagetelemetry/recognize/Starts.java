@@ -17,11 +17,13 @@ final class Starts {
 
   private final Profiles profiles;
   private final Map<String, Server> servers;
+  private final List<String> brandedFor;
 
   /** Creates a live view of {@code servers}, a growing map from profile ids to servers. */
-  Starts(Profiles profiles, Map<String, Server> servers) {
+  Starts(Profiles profiles, Map<String, Server> servers, List<String> brandedFor) {
     this.profiles = profiles;
     this.servers = servers;
+    this.brandedFor = brandedFor;
   }
 
   /** Returns the server of this profile; null if none of its classes is instrumented. */
@@ -57,11 +59,20 @@ final class Starts {
     var loaded = new ArrayList<Server>();
     for (var server : all()) {
       var isSeen = profiles.isShort(server.profile()) ? server.mayBePresent() : server.isSeen();
-      if (isSeen && !server.hasEverStarted()) {
+      if (isSeen && !server.hasEverStarted() && !willNotStart(server)) {
         loaded.add(server);
       }
     }
     return loaded;
+  }
+
+  /**
+   * Returns whether a built-in server that has not started has signaled its stop. Its start has
+   * then failed, or its classes belong to another product, as GlassFish's do in Payara Server. A
+   * vendor's product is still awaited, since some programs call their stop method before a start.
+   */
+  private boolean willNotStart(Server server) {
+    return server.hasSignaledStop() && !profiles.isGiven(server.profile(), brandedFor);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.usagetelemetry.recognize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.model.Hook;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GracePeriodTest {
 
   @TempDir Path folder;
+  @TempDir Path emptyFolder;
 
   @ParameterizedTest(name = "{0} beside the classes of {1}, with {3}: {2} s")
   @CsvSource(
@@ -44,5 +46,21 @@ class GracePeriodTest {
     }
 
     assertThat(Duration.ofNanos(jvm.choice().gracePeriodOf(best).nanos())).hasSeconds(seconds);
+  }
+
+  @ParameterizedTest(name = "with {0}: {1}")
+  @CsvSource({"product=Mine, USUAL", "product=Mine product:glassfish, OF_OUTRANKED_GUESS"})
+  void a_server_that_signals_a_stop_before_any_start_is_awaited_only_if_it_is_not_built_in(
+      String setup, GracePeriod period) throws Exception {
+    var jvm = new TableJvm(setup, folder);
+    var best = jvm.start("named");
+    var stopped = jvm.load("glassfish");
+    for (var hook : new TableJvm(null, emptyFolder).profiles.get("glassfish").hooks()) {
+      if (hook.meaning() != Hook.Meaning.STARTED) {
+        stopped.acceptSignal(hook);
+      }
+    }
+
+    assertThat(jvm.choice().gracePeriodOf(best)).isEqualTo(period);
   }
 }
