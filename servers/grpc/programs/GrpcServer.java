@@ -3,6 +3,7 @@ package planted;
 import com.sun.net.httpserver.HttpServer;
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
+import io.grpc.HandlerRegistry;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -11,6 +12,7 @@ import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCall;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.TlsServerCredentials;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -21,6 +23,7 @@ import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.grpc.util.MutableHandlerRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -89,20 +92,30 @@ public final class GrpcServer {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
-  /** A server with TLS, gRPC's own services, and the kinds of methods that the first lacks. */
+  /** A server with TLS, gRPC's own services in a registry, and every kind of method. */
   private static Server serveSecurely(String keys) throws Exception {
     ServerServiceDefinition.Builder others = ServerServiceDefinition.builder("PLANTED.Service");
     for (MethodType type : MethodType.values()) {
       others.addMethod(
           method(type.name(), type), (call, headers) -> new ServerCall.Listener<>() {});
     }
+    MutableHandlerRegistry changing = new MutableHandlerRegistry();
+    changing.addService(new HealthStatusManager().getHealthService());
+    changing.addService(ProtoReflectionService.newInstance());
     return io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder.forAddress(
             loopback(0), credentials(keys))
         .addService(others.build())
-        .addService(new HealthStatusManager().getHealthService())
-        .addService(ProtoReflectionService.newInstance())
+        .fallbackHandlerRegistry(changing)
         .build()
         .start();
+  }
+
+  /** Answers calls of any service, as a proxy does, and lists none. */
+  private static final class AnyService extends HandlerRegistry {
+    @Override
+    public ServerMethodDefinition<?, ?> lookupMethod(String name, String authority) {
+      return ServerMethodDefinition.create(ECHO, ServerCalls.asyncUnaryCall(GrpcServer::answer));
+    }
   }
 
   /** By reflection, since only one test has this library. */
@@ -128,6 +141,9 @@ public final class GrpcServer {
           return true;
         case "/PLANTED/no-tls":
           return secure.shutdown().awaitTermination(10, TimeUnit.SECONDS);
+        case "/PLANTED/proxy":
+          serve(NettyServerBuilder.forAddress(loopback(0)).fallbackHandlerRegistry(new AnyService()));
+          return true;
         case "/PLANTED/okhttp":
           okHttp = serve(okHttp(credentials(arguments[1])));
           return true;

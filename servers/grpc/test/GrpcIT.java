@@ -31,13 +31,17 @@ class GrpcIT extends ServerTrial<EmbeddedProgram> {
     user.send("GET", "/PLANTED/no-tls");
     node.awaitNext("{services: {count: 1}, configuration: {insecure: true}}");
     node.awaitNext("{connections: {count: 0}}");
+
+    user.send("GET", "/PLANTED/proxy");
+    assertThat(node.awaitNext("{configuration: {serverCount: 2}}").propertyNames())
+        .doesNotContain("services", "methods");
   }
 
   @Test
   void whether_okhttp_encrypts_is_unknown_beside_another_server_and_after_it() throws Exception {
     var version = "1.60.0"; // This transport is not available for the newest.
     var artifacts =
-        Stream.of("okhttp", "netty", "netty-shaded", "inprocess", "services", "stub")
+        Stream.of("okhttp", "netty", "netty-shaded", "inprocess", "services", "stub", "util")
             .map(name -> "io.grpc:grpc-" + name + ":" + version);
     var libraries = Artifacts.folder("grpc-okhttp-" + version, artifacts.toArray(String[]::new));
     var program = new EmbeddedProgram("grpc", Run.of(version), directory, libraries, true);

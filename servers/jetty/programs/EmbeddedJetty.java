@@ -15,12 +15,14 @@ import org.eclipse.jetty.session.CachingSessionDataStore;
 import org.eclipse.jetty.session.DefaultSessionCache;
 import org.eclipse.jetty.session.FileSessionDataStore;
 import org.eclipse.jetty.session.NullSessionDataStore;
+import org.eclipse.jetty.session.SessionHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * A program with a Jetty. Commands on standard input: {@code deploy} a context with a session
- * store, start or stop a {@code second} server. The second argument is a key store.
+ * store, {@code deploy-core} for one without servlets, start or stop a {@code second} server. The
+ * second argument is a key store.
  */
 public class EmbeddedJetty {
 
@@ -40,8 +42,9 @@ public class EmbeddedJetty {
 
     var lines = new Scanner(System.in);
     while (lines.hasNextLine()) {
-      if (lines.nextLine().equals("deploy")) {
-        var context = withSessionStore();
+      var line = lines.nextLine();
+      if (line.startsWith("deploy")) {
+        var context = line.equals("deploy") ? withSessionStore() : withoutServlets();
         contexts.addHandler(context);
         context.start();
       } else if (other.isStarted()) {
@@ -63,6 +66,17 @@ public class EmbeddedJetty {
     cache.setSessionDataStore(new CachingSessionDataStore(new NullSessionDataStore(), files));
     context.getSessionHandler().setSessionCache(cache);
     return context;
+  }
+
+  private static ContextHandler withoutServlets() {
+    var files = new FileSessionDataStore();
+    files.setStoreDir(new File("core-sessions"));
+    var sessions = new SessionHandler();
+    var cache = new DefaultSessionCache(sessions);
+    cache.setSessionDataStore(files);
+    sessions.setSessionCache(cache);
+    sessions.setHandler(new DefaultHandler());
+    return new ContextHandler(sessions, "/PLANTED-third");
   }
 
   private static ServerConnector secure(Server server, String keyStore) {

@@ -35,6 +35,12 @@ final class Jetty extends LoggedServer {
     return this;
   }
 
+  /** Makes Jetty 12 run an application with another edition of Jakarta EE, such as {@code ee8}. */
+  Jetty withEdition(String edition, String application) throws IOException {
+    Files.writeString(webapps().resolve(application + ".properties"), "environment=" + edition);
+    return withModules(edition + "-deploy," + edition + "-jsp");
+  }
+
   /** Adds the jars in a folder to its class path. */
   Jetty withLibraries(Path folder) throws IOException {
     var extensions = Files.createDirectories(base.resolve("lib/ext"));

@@ -59,6 +59,29 @@ class JettyIT extends ServerTrial<Jetty> {
         "{configuration: {enableHttp2: true, virtualThreads: true, sessionStore: 'File'}}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ee8", "ee9"})
+  void an_application_of_an_older_edition_counts_beside_one_of_ee10(String edition)
+      throws Exception {
+    var server = server(newest(), directory).withEdition(edition, "PLANTED-old");
+    try (var node = RunningServer.start(server.deploy("PLANTED-old", WebArchive.distributable()))) {
+      server.user().send("GET", "/PLANTED-one/session.jsp");
+      server.user().send("GET", "/PLANTED-old/session.jsp");
+      node.awaitNext(
+          "{webApplications: {count: 2, runningCount: 2, distributableCount: 2, sessionCount: 2}}");
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
+  @Test
+  void javalins_virtual_threads_and_tls_on_a_port_that_also_takes_plain_http_are_seen()
+      throws Exception {
+    var libraries = Artifacts.folder("javalin", "io.javalin:javalin:6.7.0");
+    assertReports(
+        new EmbeddedProgram("jetty", "javalin/", newest().within(21, 25), directory, libraries, false),
+        "{configuration: {connectorCount: 1, insecure: false, virtualThreads: true}}");
+  }
+
   @Test
   void a_database_for_sessions_is_reported() throws Exception {
     var server =
@@ -90,6 +113,8 @@ class JettyIT extends ServerTrial<Jetty> {
       node.process().say("deploy");
       node.awaitNext(
           "{webApplications: {runningCount: 2}, configuration: {sessionStore: 'Cached'}}");
+      node.process().say("deploy-core");
+      node.awaitNext("{webApplications: {runningCount: 3}, configuration: {sessionStore: 'File'}}");
       node.assertPromisesKeptToTheEnd();
     }
   }

@@ -1,13 +1,15 @@
 package planted;
 
 import io.micronaut.context.ApplicationContext;
+import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
+import io.micronaut.http.server.cors.CrossOrigin;
 import io.micronaut.runtime.Micronaut;
 import java.util.Map;
 import java.util.Scanner;
 
-/** A Micronaut program with one controller. Lines on standard input start and stop a second one. */
+/** A Micronaut program with a controller. Lines on standard input start and stop a second one. */
 @Controller("/PLANTED")
 public class MicronautServer {
 
@@ -53,5 +55,16 @@ public class MicronautServer {
   @Get("/answer")
   String answer() {
     return "42";
+  }
+
+  /** Allows other sites without the server's setting for that. */
+  @Controller("/PLANTED-shared")
+  @Requires(property = "planted.shared")
+  static class Shared {
+    @CrossOrigin("https://example.com")
+    @Get
+    String answer() {
+      return "42";
+    }
   }
 }

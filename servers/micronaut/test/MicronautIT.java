@@ -1,8 +1,10 @@
 package dev.usagetelemetry.it.server;
 
+import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program that serves with Micronaut, and one that uses Micronaut without a server. */
@@ -51,6 +53,13 @@ class MicronautIT extends ServerTrial<EmbeddedProgram> {
     assertReports(
         server(newest(), directory).with("micronaut.server.thread-selection=" + selection),
         "{configuration: {threadSelection: '%s'}}".formatted(selection));
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void a_controller_that_allows_other_sites_counts_without_the_setting(Run run) throws Exception {
+    assertReports(
+        server(run, directory).with("planted.shared=true"), "{configuration: {enableCors: true}}");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -20,13 +21,17 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 
 /** An HTTP server that opens and closes a second port on request, and two tools. */
 public final class NettyServer {
 
   private static final EventLoopGroup THREADS = new NioEventLoopGroup(1);
 
-  private static Channel second;
+  /** The channels that share the second port. */
+  private static final List<Channel> SECOND = new ArrayList<>();
 
   private NettyServer() {}
 
@@ -78,9 +83,14 @@ public final class NettyServer {
     protected void channelRead0(ChannelHandlerContext context, HttpRequest request) {
       if (request.uri().equals("/PLANTED/second")) {
         var epoll = server(new EpollEventLoopGroup(1), EpollServerSocketChannel.class);
-        second = epoll.bind("127.0.0.1", 0).channel();
+        epoll.option(EpollChannelOption.SO_REUSEPORT, true);
+        for (int i = 0, port = 0; i < 3; i++) {
+          var channel = epoll.bind("127.0.0.1", port).syncUninterruptibly().channel();
+          port = ((InetSocketAddress) channel.localAddress()).getPort();
+          SECOND.add(channel);
+        }
       } else {
-        second.close();
+        SECOND.forEach(Channel::close);
       }
       context
           .writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK))

@@ -30,7 +30,8 @@ class NettyIT extends ServerTrial<EmbeddedProgram> {
   @Override
   void use(RunningServer<EmbeddedProgram> node) throws Exception {
     var user = node.server().user(0);
-    user.send("GET", "/PLANTED/second");
+    user.send("GET", "/PLANTED/second"); // binds one more port three times
+    node.awaitNext("{}"); // may have been read between two of these
     node.awaitNext("{configuration: {nativeTransport: true}, listeners: {count: 2}}");
     user.send("GET", "/PLANTED/no-second");
     node.awaitNext("{configuration: {nativeTransport: false}, listeners: {count: 1}}");

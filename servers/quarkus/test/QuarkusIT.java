@@ -43,6 +43,9 @@ class QuarkusIT extends ServerTrial<BuiltApplication> {
         {scheduledJobs: {pausedCount: 0},
          agroalPools: {activeConnectionCount: 0, connectionCount: 4}}
         """);
+
+    user.send("GET", "/pause-all");
+    node.awaitNext("{scheduledJobs: {count: 2, pausedCount: 2}}");
   }
 
   @Override

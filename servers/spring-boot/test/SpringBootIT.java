@@ -124,6 +124,20 @@ class SpringBootIT extends ServerTrial<BuiltApplication> {
         "{configuration: {web: 'None', virtualThreads: %s}}".formatted(active));
   }
 
+  /** The build was made without virtual threads, and Spring keeps that choice. */
+  @Test
+  void the_setting_for_virtual_threads_says_nothing_about_a_processed_application()
+      throws Exception {
+    var server =
+        BuiltApplication.ofProcessedSpringBoot(newest().within(21, 25), directory)
+            .with("spring.threads.virtual.enabled=true");
+    try (var node = RunningServer.start(server)) {
+      var message = node.awaitNext("{configuration: {webServer: 'Tomcat'}}");
+      assertThat(message.at("/configuration").has("virtualThreads")).isFalse();
+      node.assertNothingLeftOutOrLeaked();
+    }
+  }
+
   @Test
   void an_application_follows_a_job_that_has_ended() throws Exception {
     try (var node =

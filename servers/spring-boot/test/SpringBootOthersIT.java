@@ -11,6 +11,7 @@ import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.PrintedSchema;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.Tomcat;
@@ -195,6 +196,26 @@ class SpringBootOthersIT {
           receiver.awaitNext(
               "{configuration: {webServer: 'Other', insecure: true}, components: {netty: '<any>'}}");
       assertThat(message.at("/configuration").has("web")).isFalse();
+      assertThat(OurLines.complaints(process.console())).isEmpty();
+    }
+  }
+
+  @Test
+  void tls_and_tasks_that_an_application_sets_up_in_its_code_are_seen() throws IOException {
+    var jars =
+        Artifacts.classPath(
+            "spring-boot-jetty",
+            STARTER + "-web:3.5.7",
+            STARTER + "-jetty:3.5.7",
+            "-" + STARTER + "-tomcat");
+    var keys = "--planted.keys=" + Certificate.createIn(directory);
+    try (var receiver = new Receiver();
+        var process = start("JettyApplication", "3", jars, receiver, keys)) {
+      receiver.awaitNext(
+          """
+          {configuration: {webServer: 'Jetty', insecure: false},
+           scheduledTasks: {count: 2, cronCount: 1, fixedRateCount: 1, fixedDelayCount: 0}}
+          """);
       assertThat(OurLines.complaints(process.console())).isEmpty();
     }
   }

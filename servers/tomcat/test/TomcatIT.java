@@ -13,6 +13,7 @@ import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.host.Tomcat;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -29,6 +30,10 @@ class TomcatIT extends ServerTrial<Tomcat> {
       <Context>
         <Resource name="jdbc/PLANTED-second" type="javax.sql.DataSource"
             driverClassName="org.h2.Driver" url="jdbc:h2:mem:y"/>
+        <Resource name="jdbc/PLANTED-third" type="org.apache.tomcat.dbcp.dbcp2.BasicDataSource"
+            factory="org.apache.naming.factory.BeanFactory" url="jdbc:h2:mem:z"/>
+        <Resource name="PLANTED-other" type="java.lang.StringBuilder"
+            factory="org.apache.naming.factory.BeanFactory"/>
       </Context>
       """;
 
@@ -60,7 +65,7 @@ class TomcatIT extends ServerTrial<Tomcat> {
     server.deploy("PLANTED-two", WebArchive.running().with("META-INF/context.xml", SOURCE));
     node.awaitNext(
         """
-        {webApplications: {runningCount: 2, sessionCount: 1}, dataSources: {count: 2},
+        {webApplications: {runningCount: 2, sessionCount: 1}, dataSources: {count: 3},
          connections: {count: 1}}
         """);
 
@@ -135,15 +140,26 @@ class TomcatIT extends ServerTrial<Tomcat> {
   }
 
   @Test
+  void the_threads_of_the_jdks_executor_are_unknown() throws Exception {
+    var program = embedded(Run.of(EmbeddedServer.VERSION).within(21, 25)).with("virtual");
+    try (var node = RunningServer.start(program)) {
+      var message = node.awaitNext("{configuration: {connectorCount: 1}}");
+      assertThat(message.at("/configuration").has("virtualThreads")).isFalse();
+    }
+  }
+
+  @Test
   void the_first_in_a_program_stays_the_server_while_another_comes_and_goes() throws Exception {
-    var libraries =
-        Artifacts.folder(
-            "tomcat-embed", "org.apache.tomcat.embed:tomcat-embed-core:" + EmbeddedServer.VERSION);
-    var run = Run.of(EmbeddedServer.VERSION);
-    try (var node =
-        RunningServer.start(new EmbeddedProgram("tomcat", run, directory, libraries, false))) {
+    try (var node = RunningServer.start(embedded(Run.of(EmbeddedServer.VERSION)))) {
       SecondInstance.assertIgnored(node, "{configuration: {maxThreads: 50}}");
     }
+  }
+
+  private EmbeddedProgram embedded(Run run) throws IOException {
+    var libraries =
+        Artifacts.folder(
+            "tomcat-embed", "org.apache.tomcat.embed:tomcat-embed-core:" + run.version());
+    return new EmbeddedProgram("tomcat", run, directory, libraries, false);
   }
 
   @Test

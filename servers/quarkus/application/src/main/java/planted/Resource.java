@@ -61,6 +61,13 @@ public class Resource {
   }
 
   @GET
+  @Path("pause-all")
+  public String pauseAll() {
+    scheduler.pause();
+    return "ok";
+  }
+
+  @GET
   @Path("resume/{job}")
   public String resume(@PathParam("job") String job) {
     scheduler.resume(job);

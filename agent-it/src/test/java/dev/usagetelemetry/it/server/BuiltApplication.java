@@ -46,7 +46,17 @@ final class BuiltApplication extends LoggedServer {
    */
   static BuiltApplication ofSpringBoot(Run run, Path directory, String stack, String webServer)
       throws IOException {
-    var jar = springBoot(run.version(), stack, webServer);
+    return ofSpringBoot(run, directory, springBoot(run.version(), stack, webServer));
+  }
+
+  /** The application with Tomcat, which its build has processed ahead of time. */
+  static BuiltApplication ofProcessedSpringBoot(Run run, Path directory) throws IOException {
+    var properties = Map.of("boot.version", run.version(), "ahead.of.time", "processed");
+    var jar = Applications.build("spring-boot", properties).resolve("application.jar");
+    return ofSpringBoot(run, directory, jar).with("spring.aot.enabled=true");
+  }
+
+  private static BuiltApplication ofSpringBoot(Run run, Path directory, Path jar) {
     var server = new BuiltApplication("spring-boot", run, directory, "Started Application in", jar);
     return server.with("server.address=127.0.0.1", "server.port=" + server.port);
   }

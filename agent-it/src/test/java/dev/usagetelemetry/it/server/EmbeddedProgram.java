@@ -52,7 +52,8 @@ final class EmbeddedProgram extends LoggedServer {
     return new EmbeddedProgram(id, "old/", run, directory, ServerFiles.of(id, run.version()), true);
   }
 
-  private EmbeddedProgram(
+  /** Compiles the one source of a folder in {@code programs}, whose name ends with a slash. */
+  EmbeddedProgram(
       String id, String folder, Run run, Path directory, Path libraries, boolean complete)
       throws IOException {
     super(id, run, directory, " is up\n");
