@@ -142,13 +142,17 @@ class ObfuscatedServerIT {
   }
 
   @Test
-  void check_notes_a_slot_that_the_optimizer_has_reused() throws Exception {
-    writeProfile(WRITTEN, "\"written\": { \"number\": \"written\" }");
+  void a_slot_that_the_optimizer_has_reused_is_refused() throws Exception {
+    writeProfile(
+        WRITTEN,
+        "\"lanes\": { \"number\": \"server.lanes\" }, \"written\": { \"number\": \"written\" }");
 
     var checked = check(optimized);
 
-    assertThat(checked.exit()).isZero();
-    assertThat(checked.out()).containsPattern("note +capture.written: .* overwrites argument 1");
+    assertThat(checked.exit()).isEqualTo(1);
+    assertThat(checked.out())
+        .containsPattern("error +capture.written: .* overwrites that argument");
+    assertThat(firstValues(optimized)).hasToString("{\"lanes\":3}");
     assertThat(check(classes.toString()).out()).doesNotContain("overwrites");
   }
 

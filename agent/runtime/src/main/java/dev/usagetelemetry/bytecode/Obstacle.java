@@ -22,8 +22,8 @@ public enum Obstacle {
   LOST_ARGUMENTS(
       "a suspend function does not keep its arguments until its exit: take them at its entry"),
   REUSED_SLOT(
-      "the compiled method overwrites that argument and then drops it, as after an optimizer, so"
-          + " its value at the exit is unknown"),
+      "the compiled method overwrites that argument, and its value at the exit is unknown after an"
+          + " optimizer or without a table of local variables (javac -g)"),
   BEFORE_JAVA_5("a class file from before Java 5 can only have counters");
 
   private final String explanation;

@@ -34,7 +34,7 @@ public sealed interface Placement {
     }
 
     /** A constructor has no hook at its entry, but only one of its overloads may be at fault. */
-    public static String wayPastReusedSlot(Hook hook) {
+    private static String wayPastReusedSlot(Hook hook) {
       if (!hook.method().equals(MethodName.CONSTRUCTOR)) {
         return "take it at the entry";
       }

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.instrument;
 
 import static net.bytebuddy.jar.asm.Opcodes.ACC_PUBLIC;
+import static net.bytebuddy.jar.asm.Opcodes.ACC_SYNTHETIC;
 import static net.bytebuddy.jar.asm.Opcodes.ACONST_NULL;
 import static net.bytebuddy.jar.asm.Opcodes.ALOAD;
 import static net.bytebuddy.jar.asm.Opcodes.ASTORE;
@@ -57,6 +58,7 @@ public class ReusedSlotsTest { // public for the classes that it weaves
 
   private int version = V1_8;
   private int maxStack = 4;
+  private int accessOfRun = ACC_PUBLIC;
   private Consumer<MethodVisitor> beforeSuper = code -> {};
   private Consumer<MethodVisitor> afterSuper = code -> {};
 
@@ -89,8 +91,39 @@ public class ReusedSlotsTest { // public for the classes that it weaves
   @Test
   void a_parameter_that_is_assigned_and_then_dropped_gets_no_hook() throws Exception {
     Consumer<MethodVisitor> assign = code -> store(code, 9L, LSTORE, LONG);
+    accessOfRun |= ACC_SYNTHETIC;
     assertThat(taken(LONG, assign)).containsExactly("9");
     assertThat(taken(LONG, assign.andThen(ReusedSlotsTest::dropAll))).isEmpty();
+  }
+
+  @Test
+  void a_store_that_may_be_another_variable_gives_no_hook_for_an_argument_and_a_copy_of_this()
+      throws Exception {
+    assertThat(taken(LONG, code -> store(code, 9L, LSTORE, LONG))).isEmpty();
+    assertThat(taken(0, code -> store(code, "other", ASTORE, 0))).containsExactly("this");
+  }
+
+  /** R8 writes this for a class without frames. A handler then finds the unfinished object. */
+  @Test
+  void without_frames_an_unfinished_object_that_reaches_a_handler_is_not_passed_on()
+      throws Exception {
+    version = V1_5;
+    accessOfRun |= ACC_SYNTHETIC;
+    var start = new Label();
+    var handler = new Label();
+    Consumer<MethodVisitor> body =
+        code -> {
+          code.visitTryCatchBlock(start, handler, handler, null);
+          code.visitLabel(start);
+          code.visitTypeInsn(NEW, OBJECT);
+          code.visitVarInsn(ASTORE, TEXT);
+          code.visitVarInsn(ALOAD, TEXT);
+          code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", false);
+          fail(code);
+          code.visitLabel(handler);
+          code.visitInsn(POP);
+        };
+    assertThat(taken(TEXT, body)).isEmpty();
   }
 
   @Test
@@ -107,6 +140,7 @@ public class ReusedSlotsTest { // public for the classes that it weaves
 
   @Test
   void an_int_in_the_slot_of_a_byte_or_a_char_throws_nothing_into_the_method() throws Exception {
+    accessOfRun |= ACC_SYNTHETIC;
     assertThat(taken(4, code -> store(code, 4097, ISTORE, 5))).containsExactly("1");
     assertThat(taken(5, code -> store(code, -65536 + 'x', ISTORE, 6))).containsExactly("x");
   }
@@ -178,6 +212,7 @@ public class ReusedSlotsTest { // public for the classes that it weaves
 
   @Test
   void without_frames_a_store_that_reaches_no_exit_costs_no_hook() throws Exception {
+    accessOfRun |= ACC_SYNTHETIC;
     version = V1_5;
     var exit = new Label();
     assertThat(
@@ -265,7 +300,8 @@ public class ReusedSlotsTest { // public for the classes that it weaves
   }
 
   private void write(ClassWriter to, String name, String descriptor, Consumer<MethodVisitor> body) {
-    var code = to.visitMethod(ACC_PUBLIC, name, descriptor, null, null);
+    var code =
+        to.visitMethod(name.equals("run") ? accessOfRun : ACC_PUBLIC, name, descriptor, null, null);
     code.visitCode();
     body.accept(code);
     code.visitInsn(RETURN);

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.cli.check;
 
-import dev.usagetelemetry.bytecode.ParameterSlot;
 import dev.usagetelemetry.bytecode.Placement;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks that the methods which a profile hooks to capture objects or count calls exist in the
@@ -117,25 +115,10 @@ final class CaptureCheck {
                 hooks.stream()
                     .flatMap(
                         hook ->
-                            Stream.concat(
-                                SourceMethodCheck.finding(where, hook, hooks, resolver.hooked())
-                                    .stream(),
-                                reusedSlots(where, hook, resolver))))
+                            SourceMethodCheck.finding(where, hook, hooks, resolver.hooked())
+                                .stream()))
         .distinct()
         .toList();
-  }
-
-  /** Warns of each value that an exit reads from a slot which an optimizer may have reused. */
-  private Stream<Finding> reusedSlots(String where, Hook hook, TypeResolver version) {
-    var note =
-        "%s: the method overwrites %s, and the hook takes the new value. After an optimizer, that"
-            + " can be another variable: %s, or keep the table of local variables";
-    var way = Placement.Refused.wayPastReusedSlot(hook);
-    return version.hooked().sitesOf(hook).stream()
-        .flatMap(site -> site.parameters().stream())
-        .filter(ParameterSlot::mayBeReused)
-        .map(slot -> slot.argument() == Hook.Taken.THIS ? "this" : "argument " + slot.argument())
-        .map(value -> Finding.of(isStrict, where, note.formatted(hook.describe(), value, way)));
   }
 
   private List<String> lackingAll(List<Hook> hooks) {

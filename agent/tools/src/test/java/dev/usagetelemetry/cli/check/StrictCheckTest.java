@@ -56,17 +56,15 @@ class StrictCheckTest {
   }
 
   @Test
-  void an_assigned_argument_fails_only_the_strict_check_of_a_class_without_local_variables()
-      throws Exception {
+  void an_assigned_argument_is_refused_in_a_class_without_local_variables() throws Exception {
     var stripped = compile("stripped", "-g:none", "");
     var described = compile("described", "-g", "");
 
     var plain = CommandRun.of("check", profile(RESIZED), "--classpath", stripped);
 
-    assertThat(plain.exit()).isZero();
-    assertThat(plain.out()).containsPattern("note +capture.x: .* overwrites argument 1");
-    assertThat(CommandRun.of("check", profile(RESIZED), "--strict", "--classpath", stripped).exit())
-        .isEqualTo(1);
+    assertThat(plain.exit()).isEqualTo(1);
+    assertThat(plain.out())
+        .containsPattern("error +capture.x: .* overwrites that argument.*javac -g.*at the entry");
     assertThat(CommandRun.of("check", profile(RESIZED), "--strict", "--classpath", described).out())
         .startsWith("0 findings");
   }
