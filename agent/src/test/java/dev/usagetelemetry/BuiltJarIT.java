@@ -40,7 +40,6 @@ class BuiltJarIT {
           "META-INF/MANIFEST.MF",
           "META-INF/LICENSE",
           "META-INF/NOTICE",
-          "META-INF/maven/",
           "META-INF/sbom/",
           "dev/usagetelemetry/entry/",
           "agent/dev/usagetelemetry/",
@@ -124,7 +123,7 @@ class BuiltJarIT {
   void it_tells_scanners_which_libraries_are_inside() {
     assertThat(files())
         .filteredOn(name -> name.endsWith("/pom.properties"))
-        .extracting(name -> name.split("/", -1)[3])
+        .extracting(name -> name.split("/", -1)[5])
         .containsExactlyInAnyOrder(
             "byte-buddy",
             "byte-buddy-agent",
@@ -173,7 +172,7 @@ class BuiltJarIT {
 
     assertThat(files())
         .filteredOn(name -> name.endsWith("/pom.properties"))
-        .allSatisfy(name -> assertThat(notice).contains(name.split("/", -1)[3] + ":"));
+        .allSatisfy(name -> assertThat(notice).contains(name.split("/", -1)[5] + ":"));
     assertThat(notice)
         .contains("INRIA, France Telecom", "Werner Randelshofer", "Andriy Plokhotnyuk")
         .contains("Rafael Winterhalter", "Tatu Saloranta")
