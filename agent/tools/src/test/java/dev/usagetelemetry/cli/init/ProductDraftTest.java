@@ -232,6 +232,7 @@ class ProductDraftTest {
           %s
           public static void serve(boolean daemon, String[] a) {}
           static void parse(String[] a) {}
+          public static Object parseOptions(String[] a) { return a; }
           public static String[] defaults() { return null; }
         }
         """;
