@@ -61,7 +61,7 @@ final class LogChoice {
       try {
         // Inspect again after writing: that flushes the text, and only then does a stream show a
         // failure, or a lazily created file exist.
-        return write(log.call()) ? inspect(log.call()) : Reach.NOBODY;
+        return write(log.call()) ? inspect(log.call(), true) : Reach.NOBODY;
       } catch (Throwable failure) {
         swallowed.note("logging", failure);
         routes.remove(log.route());
@@ -103,7 +103,7 @@ final class LogChoice {
         isAnyLoggerOff |= call != null;
         return null;
       }
-      var expected = inspect(call);
+      var expected = inspect(call, false);
       return expected == Reach.NOBODY ? null : new Candidate(route, call, expected);
     } catch (Throwable unsupported) {
       // The framework is of an unknown version, half shut down, or throws. Another may work.
@@ -112,7 +112,7 @@ final class LogChoice {
     }
   }
 
-  private Reach inspect(LogCall call) {
-    return new LogInspector(classes, text).of(call);
+  private Reach inspect(LogCall call, boolean isWritten) {
+    return new LogInspector(classes, text, isWritten).of(call);
   }
 }

@@ -21,9 +21,13 @@ final class LogInspector {
   private final String text;
   private int depth;
 
-  LogInspector(ServerClasses classes, String text) {
+  /** Whether the text was just written, so that an inspection waits for a queue. */
+  final boolean isWritten;
+
+  LogInspector(ServerClasses classes, String text, boolean isWritten) {
     this.classes = classes;
     this.text = text;
+    this.isWritten = isWritten;
   }
 
   Reach of(LogCall line) {

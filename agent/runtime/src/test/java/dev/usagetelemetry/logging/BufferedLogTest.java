@@ -11,7 +11,10 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -21,6 +24,7 @@ import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.SetSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,10 +58,32 @@ class BufferedLogTest {
   }
 
   @Test
-  void a_queue_of_log4j_2_counts_since_it_flushes_each_batch() throws Exception {
+  void a_text_behind_a_queue_of_log4j_2_is_in_the_file_when_it_counts() throws Exception {
     try (var log4j = started("log4j2", "<AppenderRef ref='ASYNC_BUFFERED'/>")) {
       assertThat(write(log4j)).isEqualTo(Reach.LOG);
-      Wait.patiently().until(() -> Files.readString(file()).contains(TEXT));
+      assertThat(file()).content().containsOnlyOnce(TEXT);
+    }
+  }
+
+  @Test
+  @SetSystemProperty(
+      key = "log4j2.contextSelector",
+      value = "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector")
+  void an_asynchronous_logger_that_is_busy_with_another_log_is_awaited() throws Exception {
+    var root = "<AppenderRef ref='FILE' level='WARN'/><AppenderRef ref='BUFFERED'/>";
+    try (var log4j = started("log4j2", root)) {
+      var logger = logger(log4j, "ROOT");
+      var appenders = (Map<?, ?>) Reflected.get(Reflected.field(logger, "logger"), "getAppenders");
+      var writing = new FutureTask<>(() -> write(log4j).isShown() + " " + Files.readString(file()));
+      var writer = new Thread(writing);
+      // The queue's thread needs this lock to write the warning.
+      synchronized (Reflected.get(Objects.requireNonNull(appenders.get("FILE")), "getManager")) {
+        log4j.load("org.slf4j.Logger").getMethod("warn", String.class).invoke(logger, "busy");
+        writer.start();
+        Wait.patiently()
+            .until(() -> writing.isDone() || writer.getState() == Thread.State.TIMED_WAITING);
+      }
+      assertThat(writing.get()).startsWith("true ").containsOnlyOnce(TEXT);
     }
   }
 

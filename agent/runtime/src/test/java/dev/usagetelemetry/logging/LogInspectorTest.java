@@ -307,7 +307,7 @@ class LogInspectorTest {
 
   private static Reach reach(Object logger) {
     var classes = new ServerClasses(ClassLoader.getSystemClassLoader(), LoggingFramework.LOADED);
-    return new LogInspector(classes, "Sending usage telemetry").of(new Unwritten(logger));
+    return new LogInspector(classes, "Sending usage telemetry", false).of(new Unwritten(logger));
   }
 
   /** A logger that no configuration has touched. */
