@@ -79,6 +79,25 @@ public final class ExpectedMessage {
     assertThat(differences(message)).as("differences of %s", message).isEmpty();
   }
 
+  /** Fails if a message has a value that is not expected. It may lack any value. */
+  public void assertHasNoOtherValue(JsonNode message) {
+    var differences = new ArrayList<String>();
+    comparePresent("", expected, message, message, differences);
+    assertThat(differences).as("wrong values in %s", message).isEmpty();
+  }
+
+  private void comparePresent(
+      String at, JsonNode wanted, JsonNode actual, JsonNode message, List<String> differences) {
+    if (wanted.isObject() && actual.isObject() && !actual.isEmpty()) {
+      for (var key : Messages.keys(actual)) {
+        var value = wanted.has(key) ? wanted.get(key) : wanted.path(key + "?");
+        comparePresent(at + "/" + key, value, actual.get(key), message, differences);
+      }
+    } else if (!at.equals("/environment")) {
+      compare(at, wanted, actual, message, differences);
+    }
+  }
+
   public boolean matches(JsonNode message) {
     return differences(message).isEmpty();
   }

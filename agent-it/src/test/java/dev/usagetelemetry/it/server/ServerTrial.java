@@ -11,7 +11,9 @@ import dev.usagetelemetry.it.assertion.SeenValues;
 import dev.usagetelemetry.it.assertion.Silence;
 import dev.usagetelemetry.it.cost.Footprint;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
+import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.RealServer;
+import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -144,6 +146,21 @@ abstract class ServerTrial<S extends RealServer> {
       }
       QuietLog.assertAllSentIsShown(server, node.process(), node.receiver());
       AgentPromises.assertEndsCleanly(node.process());
+    }
+  }
+
+  /** The expected message is the one that this server sends if it starts with the agent. */
+  @Test
+  void an_attached_preview_shows_no_other_value_than_a_start_with_the_agent() throws Exception {
+    var server = server(newest(), directory);
+    try (var process = server.command().start()) {
+      server.awaitUp(process);
+
+      var preview =
+          AgentTool.in(directory.resolve("tool")).run("preview", "--attach", process.pidOfJvm());
+
+      assertThat(preview.err()).containsPattern("could not know \\d+ field.*preview -- COMMAND");
+      ExpectedMessage.of(server, role).assertHasNoOtherValue(Receiver.parse(preview.out()));
     }
   }
 

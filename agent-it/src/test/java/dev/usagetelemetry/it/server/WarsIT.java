@@ -18,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,35 @@ class WarsIT {
     var file = glassfish.applications().resolve("store.war");
     redeploy(glassfish, (name, war) -> war.write(file), name -> Files.delete(file));
     assertOnlyTheNewPoolIsKnown();
+  }
+
+  @Test
+  void a_product_whose_only_war_has_failed_sends_nothing_until_another_runs() throws Exception {
+    var tomcat = tomcat();
+    start(tomcat, tomcat::deploy, "");
+    tomcat.undeploy("store");
+    await("1stopped");
+    tomcat.deploy("broken", war(3, "fails"));
+    await("3failed");
+    var sent = awaitTwoTurnsOfTheSchedule();
+
+    assertThat(awaitTwoTurnsOfTheSchedule()).isEqualTo(sent);
+
+    tomcat.deploy("store", war(2, ""));
+    receiver.awaitNext(SECOND);
+  }
+
+  /** Waits until {@code status} has named three times for a message, and counts what has come. */
+  private int awaitTwoTurnsOfTheSchedule() {
+    var seconds = new HashSet<String>();
+    Wait.until(
+        "the schedule to move on",
+        () -> {
+          var status = AgentTool.in(directory).succeed("status --json %s", process.pidOfJvm());
+          seconds.add(Receiver.parse(status).path("nextReport").asString());
+          return seconds.size() == 3;
+        });
+    return receiver.bodies().size();
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.wiring.AgentContext;
 import dev.usagetelemetry.wiring.AllLoadedClasses;
 import dev.usagetelemetry.wiring.ServerMessageSender;
+import dev.usagetelemetry.wiring.ServerReporter;
 import dev.usagetelemetry.wiring.Telemetry;
 import dev.usagetelemetry.wiring.TelemetryStatus;
 import java.io.IOException;
@@ -115,7 +116,7 @@ public final class Answers {
   private void write(String question, JsonGenerator answer) throws IOException {
     var status = telemetry == null ? null : telemetry.status();
     var server = status == null ? context.choice().bestKnown() : status.server();
-    answer.writeStringProperty("state", state(server, status).token());
+    answer.writeStringProperty("state", AgentState.of(server, status).token());
     var unfollowed =
         context
             .unfollowed()
@@ -127,7 +128,7 @@ public final class Answers {
     // server has just set counts.
     var ignored = new ArrayList<>(context.ignoredSettings());
     if (status != null) {
-      status.sender().unusedVersion().ifPresent(ignored::add);
+      status.reporter().messages().unusedVersion().ifPresent(ignored::add);
     }
     writeIgnored(ignored, answer);
     if (question.equals("explain")) {
@@ -159,8 +160,8 @@ public final class Answers {
     } else if (!question.equals("status")) {
       preview(
           status == null
-              ? new ServerMessageSender(context, server, profile.header())
-              : status.sender(),
+              ? new ServerReporter(context, server, profile.header())
+              : status.reporter(),
           answer);
       var isOwn = context.profiles().ownIds(context.settings().brandedFor()).contains(profile.id());
       var warnings =
@@ -177,7 +178,7 @@ public final class Answers {
     }
     if (status != null && !question.equals("preview")) {
       consent(status, answer);
-      deprecated(status.sender(), answer);
+      deprecated(status.reporter().messages(), answer);
       notices(status, answer);
     }
     if (question.equals("explain")) {
@@ -193,20 +194,11 @@ public final class Answers {
     }
   }
 
-  private static AgentState state(@Nullable Server server, @Nullable TelemetryStatus status) {
-    if (server == null) {
-      return AgentState.DORMANT;
-    } else if (status != null) {
-      return AgentState.STARTED;
-    }
-    return server.hasEverStarted() ? AgentState.WAITING : AgentState.SEEN;
-  }
-
-  private void preview(ServerMessageSender sender, JsonGenerator answer) throws IOException {
-    var assembler = sender.assembler();
+  private void preview(ServerReporter reporter, JsonGenerator answer) throws IOException {
+    var assembler = reporter.messages().assembler();
     var begin = System.nanoTime();
     var whole = assembler.report(Occasion.PREVIEW);
-    var consent = sender.consent();
+    var consent = reporter.consent();
     var report = whole.sending(consent::covers, consent::coversToken);
     answer.writeName("message").writeRawValue(MessageJson.indented(report.message()));
     if (!report.withheld().isEmpty()) {
@@ -282,7 +274,7 @@ public final class Answers {
 
   private void consent(TelemetryStatus status, JsonGenerator answer) {
     var consent = status.currentConsent();
-    var isOff = status.sender().isSwitchedOff();
+    var isOff = status.reporter().isSwitchedOff();
     var nextReport = isOff ? "" : status.getNextReport();
     answer
         .writeStringProperty(
@@ -320,7 +312,7 @@ public final class Answers {
     answer.writeObjectPropertyStart("notices").writeArrayPropertyStart("lines");
     status.getNotices().lines().forEach(answer::writeString);
     answer.writeEndArray().writeArrayPropertyStart("scope");
-    status.sender().notices().scope().forEach(line -> answer.writeString(line.body()));
+    status.reporter().messages().notices().scope().forEach(line -> answer.writeString(line.body()));
     answer.writeEndArray();
     var advisories = status.getAdvisories();
     if (advisories != null) {

@@ -19,6 +19,9 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
 
   volatile @Nullable CapturedObject kept;
 
+  /** The value of {@link ServerRun#stops} when a hook last brought the kept object. */
+  volatile int stopsBefore;
+
   /** Returns a hook's capture from a concurrent map, to which it is added if it is new. */
   static Capture of(Hook hook, Map<String, Capture> captures, ServerRun run) {
     var known = captures.get(hook.slot());

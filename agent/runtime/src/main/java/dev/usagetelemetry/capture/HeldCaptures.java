@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * {@code started}, is held strongly. Any other object is held softly, so that the JVM takes it
  * before it runs out of memory.
  *
- * <p>A stop releases everything. The next start holds only what was captured since that stop,
- * unless the very same server starts again. The lock of the {@link ServerRun} guards all changes.
+ * <p>A stop releases everything. The next start holds only what was captured since that stop, since
+ * the server may have dropped the rest. The lock of the {@link ServerRun} guards all changes.
  */
 final class HeldCaptures {
 
@@ -107,7 +107,7 @@ final class HeldCaptures {
     // A program that only replaces its listener, and creates nothing else, is still the same
     // server.
     var isOnlyNewListener = hook.effect() == Effect.KEEP_ALL && current.isEmpty();
-    if (earlier != null && (earlier.isOfServer(server) || isOnlyNewListener)) {
+    if (earlier != null && isOnlyNewListener && !earlier.isOfServer(server)) {
       restoreCapturesBeforeStop();
     }
     var reported = objects.peek(hook.slot());

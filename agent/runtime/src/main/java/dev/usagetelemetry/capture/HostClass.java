@@ -52,6 +52,10 @@ final class HostClass {
     return firstPresent;
   }
 
+  boolean hasSignaledStart() {
+    return started != null && firstPresent == null;
+  }
+
   boolean isGone() {
     return latest != null && get() == null;
   }

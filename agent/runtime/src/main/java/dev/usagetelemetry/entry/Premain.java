@@ -107,21 +107,32 @@ public final class Premain {
       if (severalJars != null && severalJars.passToBrandedCopy(text)) {
         return;
       }
-      boolean isForPreview = text.equals(AwakeAgent.FOR_PREVIEW);
       // Arguments that begin with "?" come from a command such as status. Test that here, since the
       // class Question cannot be loaded if somebody has overwritten the jar.
-      if (text.startsWith("?") && !isForPreview) {
+      if (text.equals(AwakeAgent.FOR_PREVIEW)) {
+        attachForPreview(instrumentation);
+      } else if (text.startsWith("?")) {
         Question.answer(text, ALL_ARGUMENTS, WATCHING);
       } else {
-        LOADED_AT_RUN_TIME.add(text);
-        for (Dormant earlier : WATCHING) {
-          earlier.giveWayIfBrandIsIgnored();
-        }
-        enter(isForPreview ? "optout=true" : arguments, instrumentation, !isForPreview);
+        noteAttachment(text);
+        enter(arguments, instrumentation, true);
       }
     } catch (Throwable unanswered) {
       // Swallow the error so that the host application sees nothing. A command line that has asked
       // a question finds its answer file empty.
+    }
+  }
+
+  /** Starts an opted-out agent that changes no loaded class, for {@code preview --attach}. */
+  private static void attachForPreview(Instrumentation instrumentation) {
+    noteAttachment(AwakeAgent.FOR_PREVIEW);
+    enter("optout=true", instrumentation, false);
+  }
+
+  private static void noteAttachment(String arguments) {
+    LOADED_AT_RUN_TIME.add(arguments);
+    for (Dormant earlier : WATCHING) {
+      earlier.giveWayIfBrandIsIgnored();
     }
   }
 

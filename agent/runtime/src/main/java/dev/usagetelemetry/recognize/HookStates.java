@@ -1,9 +1,12 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.recognize.Server.Stage;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Describes in words, for diagnostics, whether each hook of a server was placed and has fired. */
 public final class HookStates {
@@ -14,15 +17,33 @@ public final class HookStates {
   }
 
   public String of(Hook hook) {
-    if (server.isTooLate(hook) && !server.hasFired(hook)) {
+    if (stageOf(hook) == Stage.MATCHED) {
       return "its " + Server.TOO_LATE;
-    } else if (server.hasPlaced(hook) && hook.counts()) {
+    } else if (isPlaced(hook) && hook.counts()) {
       return "in place, and counts";
-    } else if (server.hasPlaced(hook)) {
-      var hasFired = server.hasFired(hook) || hasKeptEarlyObject(hook);
+    } else if (isPlaced(hook)) {
+      var hasFired = stageOf(hook) == Stage.FIRED || hasKeptEarlyObject(hook);
       return hasFired ? "has fired" : "in place, but " + whyNotTaken(hook);
     }
-    return server.missed().contains(hook) ? server.whyMissed(hook) : "its class is not loaded";
+    return server.missed().contains(hook) ? whyMissed(hook) : "its class is not loaded";
+  }
+
+  /** Returns the furthest stage of the hooks that equal this one; null if no class is loaded. */
+  private @Nullable Stage stageOf(Hook hook) {
+    return server.states.stream()
+        .filter(state -> state.hook.equals(hook))
+        .map(state -> state.stage)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  boolean isPlaced(Hook hook) {
+    var stage = stageOf(hook);
+    return stage == Stage.PLACED || stage == Stage.FIRED;
+  }
+
+  private String whyMissed(Hook hook) {
+    return server.refusals.getOrDefault(hook.slot(), "this version does not have it");
   }
 
   /** A settled capture also keeps an object that comes before the capture in its {@code after}. */
@@ -56,8 +77,8 @@ public final class HookStates {
       var slot = hook.slot();
       if (server.captured().isIncomplete(slot)) {
         missing.put("capture " + slot, server.captured().whyUnknown(slot));
-      } else if (!server.hasPlaced(slot) && !isReported.test(hook)) {
-        missing.put("capture " + slot, server.whyMissed(hook));
+      } else if (!server.hasSlot(Stage.PLACED, slot) && !isReported.test(hook)) {
+        missing.put("capture " + slot, whyMissed(hook));
       }
     }
     return missing;

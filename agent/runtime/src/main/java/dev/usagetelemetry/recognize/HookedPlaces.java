@@ -46,7 +46,7 @@ public final class HookedPlaces {
   public Optional<String> whyOnlyGrows(String set) {
     var why = judgedSets.get(set);
     if (why == null) {
-      why = Optional.ofNullable(server.whyRemovalIsLost(set));
+      why = Optional.ofNullable(server.lostRemovals.get(set));
       if (why.isEmpty() && lacksUntil(set)) {
         why = Optional.of("can never shrink, since no place of its \"until\" was found");
       }
@@ -57,7 +57,7 @@ public final class HookedPlaces {
 
   private boolean lacksUntil(String set) {
     var until = placesOf(set, Hook.Effect.DROP);
-    if (until.isEmpty() || until.stream().anyMatch(server::hasPlaced)) {
+    if (until.isEmpty() || until.stream().anyMatch(new HookStates(server)::isPlaced)) {
       return false;
     } else if (server.missed().containsAll(until)) {
       return true;
@@ -77,7 +77,7 @@ public final class HookedPlaces {
   }
 
   private boolean hasOneOf(List<Hook> places) {
-    return places.stream().anyMatch(server::hasPlaced) || areInClassFiles(places);
+    return places.stream().anyMatch(new HookStates(server)::isPlaced) || areInClassFiles(places);
   }
 
   /** Returns whether a class file can be found that would take one of these hooks. */

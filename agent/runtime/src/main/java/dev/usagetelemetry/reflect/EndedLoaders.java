@@ -4,6 +4,8 @@ import static dev.usagetelemetry.reflect.Reflected.call;
 import static dev.usagetelemetry.reflect.Reflected.field;
 import static dev.usagetelemetry.reflect.Reflected.get;
 
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,16 @@ public final class EndedLoaders {
     } catch (ReflectiveOperationException | RuntimeException | LinkageError noEvidence) {
       return false;
     }
+  }
+
+  /** Returns the objects whose class is not from such a loader. */
+  public static ManyValues without(ManyValues objects) {
+    var haveEnded = new IdentityHashMap<@Nullable ClassLoader, Boolean>();
+    var others = new ArrayList<>(objects.items());
+    others.removeIf(
+        object ->
+            haveEnded.computeIfAbsent(object.getClass().getClassLoader(), EndedLoaders::includes));
+    return new ManyValues(others);
   }
 
   private static boolean hasEnded(ClassLoader loader) throws ReflectiveOperationException {

@@ -95,7 +95,11 @@ final class ComponentVersions {
         (key, ofProduct) -> {
           var read = new ArrayList<Value.Version>();
           for (var at = 0; at < ofProduct.size(); at++) {
-            read.add(Value.Version.orUnknown(parts.remove(nameOfReading(key, at))));
+            var version = parts.remove(nameOfReading(key, at));
+            // An agent that was there in time would have a version, and not the placeholder.
+            if (version != null || !ofProduct.get(at).isTooLate()) {
+              read.add(Value.Version.orUnknown(version));
+            }
           }
           var versions = oldestFirst(read);
           put(key, versions, section);

@@ -21,11 +21,12 @@ final class LedgerEvidence {
   private LedgerEvidence() {}
 
   static CycleListener recorder(
-      File file, AgentContext context, ServerMessageSender sender, ProfileHeader header) {
+      File file, AgentContext context, ServerReporter reporter, ProfileHeader header) {
     return new LedgerRecorder(
         new Ledger(file.toPath()),
         header.id(),
-        consent -> of(consent, sender.fields(), context.consent().optOutVariables(header)),
+        consent ->
+            of(consent, reporter.messages().fields(), context.consent().optOutVariables(header)),
         Clock.systemUTC());
   }
 

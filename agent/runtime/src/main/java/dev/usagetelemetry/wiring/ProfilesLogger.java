@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProfilesLogger implements LogRoute {
 
-  private final ServerMessageSender sender;
+  private final ServerReporter reporter;
   private final Expr path;
 
-  ProfilesLogger(ServerMessageSender sender, Expr path) {
-    this.sender = sender;
+  ProfilesLogger(ServerReporter reporter, Expr path) {
+    this.reporter = reporter;
     this.path = path;
   }
 
@@ -62,7 +62,7 @@ final class ProfilesLogger implements LogRoute {
    */
   private Readings readings() {
     try {
-      return sender.readings();
+      return reporter.messages().readings();
     } catch (IOException unreadableJar) {
       throw new UncheckedIOException(unreadableJar);
     }

@@ -13,7 +13,6 @@ import dev.usagetelemetry.report.Report;
 import dev.usagetelemetry.schedule.CycleListener;
 import dev.usagetelemetry.schedule.CycleOutcome;
 import dev.usagetelemetry.schedule.TelemetryLoop;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,9 +29,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   private final Server server;
   private final Identity identity;
-  private final ServerMessageSender sender;
+  private final ServerReporter reporter;
   private final TelemetryLog log;
-  private final Clock clock;
   private final AtomicLong sentBytes = new AtomicLong();
   private volatile @Nullable TelemetryLoop loop;
   private volatile @Nullable LastMessage last;
@@ -42,22 +40,19 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   private record LastMessage(
       Report report, CycleOutcome outcome, Instant at, @Nullable Instant retry) {}
 
-  TelemetryStatus(
-      Server server, Identity identity, ServerMessageSender sender, TelemetryLog log, Clock clock) {
-
+  TelemetryStatus(Server server, Identity identity, ServerReporter reporter, TelemetryLog log) {
     this.server = server;
     this.identity = identity;
-    this.sender = sender;
+    this.reporter = reporter;
     this.log = log;
-    this.clock = clock;
   }
 
   public Server server() {
     return server;
   }
 
-  public ServerMessageSender sender() {
-    return sender;
+  public ServerReporter reporter() {
+    return reporter;
   }
 
   public TelemetryLog log() {
@@ -75,8 +70,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
    */
   public Consent currentConsent() {
     var running = loop;
-    if (running == null || !(sender.isOptedOutByCommand() || sender.isSwitchedOff())) {
-      return sender.consent();
+    if (running == null || !(reporter.isOptedOutByCommand() || reporter.isSwitchedOff())) {
+      return reporter.consent();
     }
     running.requestConsentCheck();
     return running.consentAfterAttempt();
@@ -108,8 +103,8 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
     last = new LastMessage(report, failed, now(), now().plusSeconds(delay.toSeconds()));
   }
 
-  private Instant now() {
-    return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+  private static Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS);
   }
 
   /**
@@ -125,7 +120,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
    * because a source of opt-outs is unreadable.
    */
   public boolean hasOptedOut() {
-    return sender.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
+    return reporter.lastDecision() instanceof Consent.OptedOut optedOut && optedOut.isCertain();
   }
 
   public String optOutVariable() {
@@ -139,18 +134,18 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getConsent() {
-    var decision = sender.lastDecision();
+    var decision = reporter.lastDecision();
     return decision == null ? "not decided yet" : decision.describe();
   }
 
   @Override
   public String getFields() {
-    return sender.fields();
+    return reporter.messages().fields();
   }
 
   @Override
   public String getEndpoint() {
-    return sender.lastDecision() instanceof Consent.Granted granted
+    return reporter.lastDecision() instanceof Consent.Granted granted
         ? granted.endpoint().toString()
         : "";
   }
@@ -159,9 +154,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   public String getNextReport() {
     var running = loop;
     var wait = running == null ? null : running.untilNext().orElse(null);
-    return wait == null
-        ? ""
-        : clock.instant().plus(wait).truncatedTo(ChronoUnit.SECONDS).toString();
+    return wait == null ? "" : Instant.now().plus(wait).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   @Override
@@ -177,7 +170,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
       return "";
     }
     // A planned retry is dropped only when it is due, but it needs consent.
-    return past.retry() != null && sender.lastDecision() instanceof Consent.Granted
+    return past.retry() != null && reporter.lastDecision() instanceof Consent.Granted
         ? past.outcome().reason() + ", tries again at " + past.retry()
         : past.outcome().toString();
   }
@@ -191,7 +184,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
   @Override
   public String getNotices() {
     var text = new StringJoiner("\n");
-    for (var line : sender.notices().lines()) {
+    for (var line : reporter.messages().notices().lines()) {
       text.add(line.body());
     }
     return text.toString();
@@ -199,7 +192,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public @Nullable Integer getAdvisories() {
-    var exposure = sender.notices().exposure();
+    var exposure = reporter.messages().notices().exposure();
     return exposure == Exposure.NoFinding.NOT_CHECKED
         ? null
         : Integer.valueOf(exposure.advisories().size());
@@ -207,18 +200,18 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public String getSeverity() {
-    var advisories = sender.notices().exposure().advisories();
+    var advisories = reporter.messages().notices().exposure().advisories();
     return advisories.isEmpty() ? "" : advisories.get(0).severity().word();
   }
 
   @Override
   public String getNewerVersion() {
-    return Objects.toString(sender.notices().standing().newer(), "");
+    return Objects.toString(reporter.messages().notices().standing().newer(), "");
   }
 
   @Override
   public String getSupportEnds() {
-    return sender.notices().standing().support() instanceof Support.Ends ends
+    return reporter.messages().notices().standing().support() instanceof Support.Ends ends
         ? ends.day().toString()
         : "";
   }

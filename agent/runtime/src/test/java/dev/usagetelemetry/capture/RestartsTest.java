@@ -64,20 +64,18 @@ class RestartsTest {
   }
 
   @Test
-  void the_same_server_holds_its_objects_again_after_a_restart() {
+  void the_same_server_no_longer_holds_what_was_captured_only_before_its_stop() {
     var server = new Object();
     var kept = new Object[] {new Object()};
-    var pool = capture("pool", kept[0]);
+    var options = capture("options", kept[0]);
     capture("server", server);
     stop();
-    stop();
     capture("server", server);
-    capture("pool", new Object());
+    assertThat(captured.get("options")).isSameAs(kept[0]);
 
     kept[0] = null;
 
-    assertThat(survives(pool)).isTrue();
-    assertThat(captured.get("pool")).isSameAs(pool.get());
+    assertThat(survives(options)).isFalse();
   }
 
   @Test

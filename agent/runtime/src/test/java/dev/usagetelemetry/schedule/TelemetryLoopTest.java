@@ -8,6 +8,7 @@ import dev.usagetelemetry.consent.Decisions;
 import dev.usagetelemetry.consent.Disclosure;
 import dev.usagetelemetry.consent.Identity;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.file.Shortage;
 import dev.usagetelemetry.instrument.AgentThread;
 import dev.usagetelemetry.logging.Reach;
 import dev.usagetelemetry.logging.TelemetryLog;
@@ -124,10 +125,18 @@ class TelemetryLoopTest {
         }
       };
 
+  private Duration hasRoomAt = Duration.ZERO;
   private Duration configuredAt = Duration.ZERO;
 
-  private final MessageSender sender =
-      new MessageSender() {
+  private interface ReportingServer extends Reporter, MessageSender {}
+
+  private final Reporter sender =
+      new ReportingServer() {
+        @Override
+        public MessageSender sender() {
+          return this;
+        }
+
         @Override
         public Report report() {
           reported.add(ticker.now());
@@ -141,6 +150,11 @@ class TelemetryLoopTest {
         @Override
         public boolean awaitsConfiguration() {
           return ticker.now().compareTo(configuredAt) < 0;
+        }
+
+        @Override
+        public @Nullable Shortage shortage() {
+          return ticker.now().compareTo(hasRoomAt) < 0 ? Shortage.METASPACE : null;
         }
 
         @Override
@@ -239,6 +253,16 @@ class TelemetryLoopTest {
 
     assertThat(reported).isEmpty();
     assertThat(log).filteredOn(line -> line.contains("waits up to a minute")).hasSize(1);
+  }
+
+  @Test
+  void a_message_waits_for_room_and_the_log_says_so_once() {
+    hasRoomAt = HOUR.plusMinutes(5);
+
+    run(HOUR.plusMinutes(30));
+
+    assertThat(reported).containsExactly(hasRoomAt);
+    assertThat(log).filteredOn(line -> line.contains("is short of metaspace")).hasSize(1);
   }
 
   @Test

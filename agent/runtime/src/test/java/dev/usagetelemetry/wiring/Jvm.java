@@ -57,7 +57,12 @@ final class Jvm {
     var told = new ArrayList<>(others);
     told.add(arguments);
     return new AgentContext(
-        settings, profiles, unusedInstrumentation(), process, told, SwallowedErrors.discarding());
+        settings,
+        profiles,
+        instrumentationWithoutClasses(),
+        process,
+        told,
+        SwallowedErrors.discarding());
   }
 
   /** The disclosure after the start of a product. */
@@ -75,16 +80,19 @@ final class Jvm {
   static String disclosure(AgentContext agent, Consent consent, String profile) throws IOException {
     var identity = Identity.of(agent.profiles().header(profile), agent.settings());
     var ids =
-        new ServerMessageSender(agent, new Server(profile), agent.profiles().header(profile)).ids();
+        new ServerReporter(agent, new Server(profile), agent.profiles().header(profile)).ids();
     return Disclosure.text(identity, ids, consent);
   }
 
-  private static Instrumentation unusedInstrumentation() {
+  private static Instrumentation instrumentationWithoutClasses() {
     return (Instrumentation)
         Proxy.newProxyInstance(
             Jvm.class.getClassLoader(),
             new Class<?>[] {Instrumentation.class},
             (proxy, method, arguments) -> {
+              if (method.getName().equals("getAllLoadedClasses")) {
+                return new Class<?>[0];
+              }
               throw new AssertionError(method);
             });
   }

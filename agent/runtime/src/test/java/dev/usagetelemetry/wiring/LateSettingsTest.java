@@ -244,14 +244,15 @@ class LateSettingsTest {
   @Test
   void the_name_of_the_fields_follows_a_restriction() throws Exception {
     var agent = jvm.agent();
-    var sender =
-        new ServerMessageSender(agent, new Server("kafka"), agent.profiles().header("kafka"));
-    var exact = sender.fields();
+    var reporter = new ServerReporter(agent, new Server("kafka"), agent.profiles().header("kafka"));
+    var exact = reporter.messages().fields();
 
     set("privacy", "strict");
     consent(agent);
 
-    assertThat(sender.fields()).isNotEqualTo(exact).isEqualTo(jvm.fields("kafka").name());
+    assertThat(reporter.messages().fields())
+        .isNotEqualTo(exact)
+        .isEqualTo(jvm.fields("kafka").name());
   }
 
   @Test

@@ -14,7 +14,6 @@ import dev.usagetelemetry.settings.Brand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,10 +167,10 @@ class WhoseNoCountsTest {
     load("framework", false);
     captureOptions();
     grid.started();
-    var sender = new ServerMessageSender(agent, grid, header("grid"));
+    var sender = new ServerReporter(agent, grid, header("grid"));
     var identity = Identity.of(header("grid"), agent.settings());
     var log = new TelemetryLog(text -> Reach.LOG, text -> Reach.NOBODY, ConsoleMode.AUTO, false);
-    var bean = new TelemetryStatus(grid, identity, sender, log, Clock.systemUTC());
+    var bean = new TelemetryStatus(grid, identity, sender, log);
     assertThat(bean.getConsent()).isEqualTo("not decided yet");
     sender.consent();
 

@@ -70,7 +70,9 @@ abstract class AskingCommand extends Command {
     if (state.isEmpty()) {
       return "The agent in that process did not answer.";
     }
-    if (answer.has("unfollowed")) {
+    if (state.get() != AgentState.OFF && answer.has("why")) {
+      return "The agent reads nothing now, since " + answer.at("/why").asString() + ".";
+    } else if (answer.has("unfollowed")) {
       var why = "cannot follow this version of " + answer.at("/unfollowed").asString() + ".";
       return state.get() == AgentState.STARTED
           ? "The server has started. The agent " + why
@@ -84,7 +86,7 @@ abstract class AskingCommand extends Command {
               + " this one reports.";
       case SEEN ->
           "The agent has not seen the server start: it is still starting, it started before the"
-              + " agent was attached, or it runs in a way that its profile does not know. Fields that need an object from the start are absent.";
+              + " agent was attached, or it runs in a way that its profile does not know.";
       case DORMANT ->
           "The agent is running, but has seen no server that matches a profile. "
               + (answer.has(DormantAnswer.UNKNOWN_SERVERS)
