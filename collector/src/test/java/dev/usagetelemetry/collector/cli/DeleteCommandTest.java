@@ -19,7 +19,9 @@ import dev.usagetelemetry.collector.store.FolderText;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,12 +85,17 @@ class DeleteCommandTest {
 
   @BeforeEach
   void copy() throws IOException {
-    folder = temporary.resolve("data");
+    folder = copyTo(temporary);
+  }
+
+  private static Path copyTo(Path parent) throws IOException {
+    Files.createDirectories(parent);
     try (var files = Files.walk(prepared.resolve("data"))) {
       for (var file : files.filter(each -> !each.toString().contains(".scratch")).toList()) {
-        Files.copy(file, temporary.resolve(prepared.relativize(file)));
+        Files.copy(file, parent.resolve(prepared.relativize(file)));
       }
     }
+    return parent.resolve("data");
   }
 
   @Test
@@ -103,6 +112,47 @@ class DeleteCommandTest {
     assertThat(delete(0, receipts, "--yes")).contains("Deleted 2 messages");
     assertThat(left()).containsOnly("02", "03", "11", "12", "13", "21", "23");
     assertThat(delete(0, receipts)).contains("No message matches");
+  }
+
+  /** The folder {@code data1} has other messages, and matches the names that look like patterns. */
+  @DisabledOnOs(OS.WINDOWS)
+  @ParameterizedTest
+  @ValueSource(strings = {"version=2", "env=prod", "data[1]", "data*", "it's 100%"})
+  void the_name_of_a_folder_changes_nothing(String name) throws Exception {
+    var own = folder;
+    folder = copyTo(temporary.resolve("data1"));
+    delete(0, "--receipt=" + receipt("21"), "--yes");
+    folder = Files.move(own, Files.createDirectory(temporary.resolve(name)).resolve("data"));
+
+    assertThat(delete(0, "--product=shop", "--field=carts", "--yes")).contains("9 messages");
+
+    var printed = new ByteArrayOutputStream();
+    var console = System.out;
+    System.setOut(new PrintStream(printed, true, UTF_8));
+    try {
+      run(
+          0,
+          "query",
+          "--schema=" + prepared.resolve("shop.json"),
+          "--min-group=1",
+          "--csv",
+          "SELECT version, count(*) FROM shop GROUP BY 1");
+    } finally {
+      System.setOut(console);
+    }
+    assertThat(printed.toString(UTF_8)).contains("\"1.0.0\",6", "\"v9.9.9\",3");
+  }
+
+  @DisabledOnOs(OS.WINDOWS)
+  @ParameterizedTest
+  @ValueSource(strings = {"what?", "a;b=c"})
+  void a_path_that_the_database_cannot_write_to_is_refused_before_anything_changes(String name)
+      throws Exception {
+    folder = copyTo(temporary.resolve(name));
+
+    assertThat(delete(1, "--product=shop", "--field=carts", "--yes"))
+        .contains("rename the folder")
+        .doesNotContain("Deleted");
   }
 
   @Tag("full")

@@ -70,12 +70,21 @@ public final class DuckDb {
 
   /**
    * Returns an SQL FROM item that reads Parquet files. Columns are matched by name, because older
-   * files may lack a column.
+   * files may lack a column. A folder such as {@code version=2} in their path adds no column.
    */
   public static String messages(List<Path> files) {
+    return "read_parquet(%s, union_by_name = true, hive_partitioning = false)"
+        .formatted(fileList(files));
+  }
+
+  /**
+   * Returns an SQL list that names exactly these files. DuckDB would otherwise take a folder such
+   * as {@code data[1]} for a pattern, and read the files of {@code data1}.
+   */
+  public static String fileList(List<Path> files) {
     return files.stream()
-        .map(DuckDb::quoteLiteral)
-        .collect(Collectors.joining(", ", "read_parquet([", "], union_by_name = true)"));
+        .map(file -> quoteLiteral(file.toString().replaceAll("[\\[*?]", "[$0]")))
+        .collect(Collectors.joining(", ", "[", "]"));
   }
 
   /** Returns the type of each column of an SQL FROM item, by column name. */

@@ -63,6 +63,12 @@ public final class DataFolder {
 
   /** Opens a data folder for writing, and creates it if necessary. */
   public static DataFolder in(Path folder) throws IOException {
+    // DuckDB takes what follows either character in a file's path for options.
+    if (Pattern.compile("[?;]").matcher(folder.toAbsolutePath().toString()).find()) {
+      throw new IllegalArgumentException(
+          "messages cannot be stored under a path with ? or ; in it: rename the folder "
+              + folder.toAbsolutePath());
+    }
     var root = Files.createDirectories(folder).toAbsolutePath();
     var shared = root.resolve(SCRATCH);
     if (Files.notExists(shared)) {

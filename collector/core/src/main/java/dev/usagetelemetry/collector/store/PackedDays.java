@@ -43,12 +43,13 @@ public final class PackedDays {
       new SqlTemplate(
           """
           SELECT file_name, md5(string_agg(concat(name, ' ', type, converted_type), ','))
-          FROM parquet_schema([${files}]) GROUP BY 1 ORDER BY 1
+          FROM parquet_schema(${files}) GROUP BY 1 ORDER BY 1
           """);
 
   /** Reads files that have equal columns, and gives each stored column its alias. */
   private static final SqlTemplate FILES_OF_LAYOUT =
-      new SqlTemplate("SELECT ${storedColumns} FROM read_parquet([${files}])");
+      new SqlTemplate(
+          "SELECT ${storedColumns} FROM read_parquet(${files}, hive_partitioning = false)");
 
   /**
    * Reads all files. The era of a row is the range of releases whose schema it has, and decides
@@ -110,7 +111,7 @@ public final class PackedDays {
    */
   private String union(Connection connection, List<Path> files) throws SQLException {
     var byLayout = new LinkedHashMap<String, List<Path>>();
-    for (var row : Rows.of(connection, LAYOUTS.with("files", literals(files)).sql())) {
+    for (var row : Rows.of(connection, LAYOUTS.with("files", DuckDb.fileList(files)).sql())) {
       byLayout
           .computeIfAbsent(String.valueOf(row.get(1)), none -> new ArrayList<>())
           .add(Path.of(String.valueOf(row.get(0))));
@@ -124,7 +125,7 @@ public final class PackedDays {
       selects.add(
           FILES_OF_LAYOUT
               .with("storedColumns", String.join(", ", columns))
-              .with("files", literals(alike))
+              .with("files", DuckDb.fileList(alike))
               .sql());
     }
     return String.join(" UNION ALL BY NAME ", selects);
@@ -132,10 +133,6 @@ public final class PackedDays {
 
   private String alias(StoredColumn column) {
     return stored.computeIfAbsent(column, first -> "\"stored " + stored.size() + "\"");
-  }
-
-  private static String literals(List<Path> files) {
-    return files.stream().map(DuckDb::quoteLiteral).collect(joining(", "));
   }
 
   private String columns() {
