@@ -27,6 +27,7 @@ public final class Cluster {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+  private static final int TOO_LARGE = 413;
   private static final int TOO_MANY_REQUESTS = 429;
 
   /**
@@ -49,6 +50,13 @@ public final class Cluster {
     IndexClosed(String index) {
       super("the index " + index + " is closed in OpenSearch");
       this.index = index;
+    }
+  }
+
+  /** The refusal of a request whose body is too large for OpenSearch, or for a proxy before it. */
+  static final class TooLarge extends Refusal {
+    TooLarge() {
+      super("OpenSearch answered 413: raise its limit for a request's size, or that of its proxy");
     }
   }
 
@@ -142,6 +150,8 @@ public final class Cluster {
               + " cluster.max_shards_per_node");
     } else if (error.path("type").asString("").equals("index_closed_exception")) {
       throw new IndexClosed(error.path("index").asString(""));
+    } else if (status == TOO_LARGE) {
+      throw new TooLarge();
     }
     var why =
         "OpenSearch answered %d %s".formatted(status, error.path("type").asString("")).strip();

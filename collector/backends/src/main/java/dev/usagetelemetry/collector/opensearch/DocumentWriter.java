@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 
@@ -37,6 +38,12 @@ public final class DocumentWriter implements DayStore, TopicStore {
       """;
 
   private static final int EXISTS = 409;
+
+  /**
+   * The size up to which messages share a bulk request. It is below the default limit of nginx,
+   * since a proxy may drop the connection of a larger request without an answer.
+   */
+  private static final int MAX_REQUEST_BYTES = 1_000_000;
 
   /**
    * The document's field that holds the message as chunks of plain text, if its fields do not fit
@@ -73,8 +80,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   }
 
   /**
-   * Writes the messages with one bulk request. Those that do not fit the index's mapping are then
-   * stored as plain text. OpenSearch responds only when its log is on disk.
+   * Writes the messages in bulk. Those that do not fit the index's mapping are then stored as plain
+   * text. OpenSearch responds only when its log is on disk.
    */
   @Override
   public void store(List<TopicRecord> records) throws NotStored, IOException, InterruptedException {
@@ -89,8 +96,8 @@ public final class DocumentWriter implements DayStore, TopicStore {
   }
 
   /**
-   * Writes the messages with one bulk request, and returns those that failed with a {@code
-   * tolerated} error type. A document that already exists counts as written.
+   * Writes the messages, and returns those that failed with a {@code tolerated} error type. A
+   * request that is too large is split in halves.
    */
   private List<TopicRecord> write(
       List<TopicRecord> messages, UnaryOperator<String> content, Set<String> tolerated)
@@ -111,7 +118,28 @@ public final class DocumentWriter implements DayStore, TopicStore {
               record.offset(),
               content.apply(message.body())));
     }
-    var items = cluster.post("/_bulk", documents.toString(), "/items").path("items");
+    var body = documents.toString();
+    if (messages.size() == 1 || body.getBytes(UTF_8).length <= MAX_REQUEST_BYTES) {
+      try {
+        return unwritten(messages, cluster.post("/_bulk", body, "/items").path("items"), tolerated);
+      } catch (Cluster.TooLarge refused) {
+        if (messages.size() == 1) {
+          throw refused;
+        }
+      }
+    }
+    var half = messages.size() / 2;
+    var failed = new ArrayList<>(write(messages.subList(0, half), content, tolerated));
+    failed.addAll(write(messages.subList(half, messages.size()), content, tolerated));
+    return failed;
+  }
+
+  /**
+   * Returns the messages whose item in a bulk response has a {@code tolerated} error type. A
+   * document that already exists counts as written.
+   */
+  private static List<TopicRecord> unwritten(
+      List<TopicRecord> messages, JsonNode items, Set<String> tolerated) throws IOException {
     if (items.size() != messages.size()) {
       throw new IOException(
           "OpenSearch answered for " + items.size() + " of " + messages.size() + " messages");

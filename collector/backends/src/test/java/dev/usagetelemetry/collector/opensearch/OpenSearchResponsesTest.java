@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.opensearch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +14,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +115,55 @@ class OpenSearchResponsesTest {
     assertThatThrownBy(() -> new DocumentWriter(impatient).store(DAY, TWO))
         .isInstanceOf(NotStored.class)
         .hasMessageEndingWith("timed out");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1 << 20, 10_000})
+  void a_backlog_is_stored_through_a_proxy_that_limits_the_size_of_a_request(int limit)
+      throws Exception {
+    var stored = acceptUpTo(limit);
+
+    new DocumentWriter(cluster).store(DAY, backlog());
+
+    assertThat(stored).doesNotHaveDuplicates().hasSize(500);
+  }
+
+  @Test
+  void a_limit_below_the_size_of_one_message_is_named_as_the_cause() {
+    acceptUpTo(1_000);
+
+    assertThatThrownBy(() -> new DocumentWriter(cluster).store(DAY, backlog()))
+        .isInstanceOf(Cluster.Refusal.class)
+        .hasMessageContaining("limit for a request's size");
+  }
+
+  private static List<StoredMessage> backlog() {
+    var body = "{\"tag\":\"%s\"}".formatted("x".repeat(3_000));
+    return IntStream.range(0, 500)
+        .mapToObj(at -> new StoredMessage("kafka", new UUID(0, at), body))
+        .toList();
+  }
+
+  /** Answers 413 to a body above the limit, and returns the actions of all other requests. */
+  private List<String> acceptUpTo(int limit) {
+    var stored = new CopyOnWriteArrayList<String>();
+    server.createContext(
+        "/",
+        exchange -> {
+          var body = exchange.getRequestBody().readAllBytes();
+          if (body.length > limit) {
+            exchange.sendResponseHeaders(413, -1);
+          } else {
+            var actions =
+                new String(body, UTF_8).lines().filter(line -> line.contains("create")).toList();
+            stored.addAll(actions);
+            var items = Collections.nCopies(actions.size(), "{\"create\":{\"status\":201}}");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(("{\"items\":" + items + "}").getBytes(UTF_8));
+          }
+          exchange.close();
+        });
+    return stored;
   }
 
   private void answer(String body) {
