@@ -113,10 +113,9 @@ final class PublishCommand implements Callable<Integer> {
             : figures(data, products, policy);
     // Write the "What we collect" page even for a --schema product without figures, because the
     // server's log links to it.
-    Publication.writeDictionaries(known.ids(), choice.of(products), policy.withServices(), to);
-    Publication.write(figures, products, to);
-    Publication.writeNotices(
-        ReleaseOptions.notices(policy.catalog(), choice.of(products)).files(), to);
+    var chosen = choice.of(products);
+    var notices = ReleaseOptions.notices(policy.catalog(), chosen).files();
+    Publication.write(figures, chosen, known.ids(), policy.withServices(), notices, to);
     System.out.println("Wrote " + to.resolve("index.html"));
     if (figures.products().isEmpty()) {
       spec.commandLine().getErr().println("publish: the page is empty: " + whyEmpty(policy));

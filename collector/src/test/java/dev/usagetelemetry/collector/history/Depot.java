@@ -33,6 +33,7 @@ import java.time.LocalDate;
 import java.time.Period;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -163,7 +164,7 @@ final class Depot {
     var today = FIRST_DAY.plusDays(day + 1);
     var maker = new FiguresMaker(data, products, Policies.of(new Threshold(minGroup)));
     var figures = new Archive(data, products).read(today, null, files -> maker.make(files, today));
-    Publication.write(figures, products, folder.resolve("page"));
+    Publication.write(figures, products, List.of(), false, Map.of(), folder.resolve("page"));
     return folder.resolve("page");
   }
 }

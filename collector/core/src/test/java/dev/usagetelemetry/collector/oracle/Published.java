@@ -104,7 +104,7 @@ record Published(
                 world.today(),
                 null,
                 files -> new FiguresMaker(stored, products, policy).make(files, world.today()));
-    Publication.write(figures, products, page);
+    Publication.write(figures, products, List.of(), false, Map.of(), page);
     var sql =
         Exports.TABLES.stream()
             .map(

@@ -61,7 +61,7 @@ class SmallGroupsTest {
               Policies.of(new Threshold(minGroup), list, products, CROSSED, random.nextInt(4) == 0),
               advisories);
       var figures = product.figures(policy, JobMq.TODAY);
-      Publication.write(figures, products, folder);
+      Publication.write(figures, products, List.of(), false, Map.of(), folder);
       var query = new Query(folder, products, files -> figures, policy.threshold());
       judge(fleet, minGroup, policy, query.answer(Outputs.QUERY, Map.of(), JobMq.TODAY).rows());
     }
