@@ -1,14 +1,14 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.artifact.Built;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
 import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
@@ -11,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Apache ActiveMQ Classic: alone, as master and slave, in a network, and from the distribution. */
 class ActiveMqIT extends ServerTrial<ActiveMq> {
@@ -74,7 +74,8 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
       throws Exception {
     try (var node = RunningServer.start(server(run, directory).embeddedWithOwnLogin())) {
       var message = node.awaitNext("{configuration: {enableOpenWire: true, enableStomp: false}}");
-      assertThat(message.get("configuration").propertyNames()).doesNotContain("insecure", "authentication");
+      assertThat(message.get("configuration").propertyNames())
+          .doesNotContain("insecure", "authentication");
       node.assertNothingLeftOutOrLeaked();
     }
   }

@@ -1,16 +1,17 @@
 package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.DataOutputStream;
-import java.net.InetAddress;
-import java.net.Socket;
-import dev.usagetelemetry.it.process.Wait;
+
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Ports;
+import dev.usagetelemetry.it.process.Wait;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,9 @@ final class Artemis extends LoggedServer {
       var out = new DataOutputStream(socket.getOutputStream());
       // CONNECT with a clean session and the client id "x".
       out.write(new byte[] {0x10, 13, 0, 4, 'M', 'Q', 'T', 'T', 4, 2, 0, 60, 0, 1, 'x'});
-      assertThat(socket.getInputStream().readNBytes(4)).as("CONNACK").containsExactly(0x20, 2, 0, 0);
+      assertThat(socket.getInputStream().readNBytes(4))
+          .as("CONNACK")
+          .containsExactly(0x20, 2, 0, 0);
       // PUBLISH with QoS 1 and RETAIN, the packet id 1, and one byte of payload.
       out.write(new byte[] {0x33, (byte) (topic.length() + 5)});
       out.writeUTF(topic);
@@ -206,7 +209,18 @@ final class Artemis extends LoggedServer {
     configure(
         "etc/broker.xml",
         Map.of(
-            "data", data, "port", port, "acceptor", acceptor, "stopped", stopped, "other", other, "special", special));
+            "data",
+            data,
+            "port",
+            port,
+            "acceptor",
+            acceptor,
+            "stopped",
+            stopped,
+            "other",
+            other,
+            "special",
+            special));
   }
 
   /** Adds a divert to the configuration, which the broker reloads when it changes. */

@@ -100,12 +100,14 @@ class ArtemisIT extends ServerTrial<Artemis> {
   }
 
   @Test
-  void a_bridge_counts_once_and_its_own_queues_and_a_stopped_acceptor_not_at_all() throws Exception {
+  void a_bridge_counts_once_and_its_own_queues_and_a_stopped_acceptor_not_at_all()
+      throws Exception {
     var servers = Artemis.cluster(Run.of(Artemis.DISTRIBUTED), directory);
     var server = servers.get(0).accepting("protocols=CORE,MQTT").notAccepting("AMQP");
     try (var cluster = Cluster.start(servers)) {
       // Each broker opens a session in the other one, and makes a queue for notifications there.
-      cluster.awaitAll("{configuration: {clusterSize: 2}, connections: {sessionCount: '<positive>'}}");
+      cluster.awaitAll(
+          "{configuration: {clusterSize: 2}, connections: {sessionCount: '<positive>'}}");
       server.retain("PLANTED-retroactive");
       // The message that is next may have been read before the broker stored anything.
       cluster.node(0).receiver().awaitNext(message -> true);

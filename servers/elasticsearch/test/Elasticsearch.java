@@ -1,6 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import org.jspecify.annotations.Nullable;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.process.JavaCommand;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An Elasticsearch from the minimal distribution, alone or as a node of a cluster. */
 final class Elasticsearch extends LoggedServer {

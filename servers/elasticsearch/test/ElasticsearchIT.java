@@ -102,7 +102,9 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
                 "xpack.security.http.ssl.certificate: authority.pem");
     // It has never had a master, so its cluster has no id yet.
     try (var node = RunningServer.start(server)) {
-      var message = node.awaitNext("""
+      var message =
+          node.awaitNext(
+              """
               {configuration: {masterRole: false, dataRole: false, ingestRole: false, memoryLock: true,
                 insecure: false, httpTls: true}}
               """);
@@ -115,7 +117,8 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
   void the_plug_in_of_another_maker_may_have_users_and_tls() throws Exception {
     try (var node = RunningServer.start(server(newest(), directory).withOwnLogin())) {
       var message = node.awaitNext("{configuration: {pluginCount: 1}}");
-      assertThat(message.get("configuration").propertyNames()).doesNotContain("insecure", "httpTls");
+      assertThat(message.get("configuration").propertyNames())
+          .doesNotContain("insecure", "httpTls");
       node.assertNothingLeftOutOrLeaked();
     }
   }

@@ -142,7 +142,8 @@ public final class GrpcServer {
         case "/PLANTED/no-tls":
           return secure.shutdown().awaitTermination(10, TimeUnit.SECONDS);
         case "/PLANTED/proxy":
-          serve(NettyServerBuilder.forAddress(loopback(0)).fallbackHandlerRegistry(new AnyService()));
+          serve(
+              NettyServerBuilder.forAddress(loopback(0)).fallbackHandlerRegistry(new AnyService()));
           return true;
         case "/PLANTED/okhttp":
           okHttp = serve(okHttp(credentials(arguments[1])));

@@ -1,11 +1,11 @@
 import com.example.program.Commands;
-import java.util.HashMap;
-import java.util.Map;
-import org.h2.tools.Server;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.h2.tools.Server;
 
 /**
  * Connects to an H2 server and runs SQL: {@code connect URL}, {@code close}, or a statement. Also

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import org.junit.jupiter.params.provider.MethodSource;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.endpoint.QuickSettings;
 import dev.usagetelemetry.it.endpoint.Receiver;
@@ -9,6 +8,7 @@ import dev.usagetelemetry.it.process.Ports;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** H2's TCP server, its tools, and H2 as a library in a program that is not a server. */

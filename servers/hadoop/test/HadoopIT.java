@@ -90,7 +90,8 @@ class HadoopIT extends ServerTrial<Hadoop> {
                     .with(kerberos)
                     .with("dfs.data.transfer.protection=privacy,authentication"))) {
       var message = node.awaitNext("{configuration: {insecure: false}}");
-      assertThat(message.get("configuration").propertyNames()).doesNotContain("encryptDataTransfer");
+      assertThat(message.get("configuration").propertyNames())
+          .doesNotContain("encryptDataTransfer");
       node.assertNothingLeftOutOrLeaked();
     }
   }

@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.endpoint.Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.Silence;
+import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.process.JavaCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;

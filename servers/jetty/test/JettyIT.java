@@ -78,7 +78,8 @@ class JettyIT extends ServerTrial<Jetty> {
       throws Exception {
     var libraries = Artifacts.folder("javalin", "io.javalin:javalin:6.7.0");
     assertReports(
-        new EmbeddedProgram("jetty", "javalin/", newest().within(21, 25), directory, libraries, false),
+        new EmbeddedProgram(
+            "jetty", "javalin/", newest().within(21, 25), directory, libraries, false),
         "{configuration: {connectorCount: 1, insecure: false, virtualThreads: true}}");
   }
 

@@ -1,7 +1,5 @@
 package dev.usagetelemetry.it.server;
 
-import dev.usagetelemetry.it.process.Ports;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
@@ -14,11 +12,13 @@ import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.KafkaClients;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.ClientSources;
+import dev.usagetelemetry.it.process.Ports;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka in every listed version, its quorum, its consumer groups, and its tools. */

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.assertion.WarningsOnly;
@@ -89,7 +90,9 @@ class OpenSearchIT extends ServerTrial<OpenSearch> {
             .with("discovery.initial_state_timeout: 0s");
     // It has never had a cluster manager, so its cluster has no id yet.
     try (var node = RunningServer.start(server)) {
-      var message = node.awaitNext("""
+      var message =
+          node.awaitNext(
+              """
               {configuration: {insecure: true, clusterManagerRole: false, dataRole: false,
                 ingestRole: false, pluginCount: 1}}
               """);

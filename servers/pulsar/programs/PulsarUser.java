@@ -1,17 +1,17 @@
 import com.example.program.Commands;
-import org.apache.pulsar.client.api.MessageId;
-import org.apache.pulsar.client.api.PulsarClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import org.apache.pulsar.client.api.MessageId;
+import org.apache.pulsar.client.api.PulsarClient;
 
 /**
  * Calls the web service of a Pulsar in the same network: {@code GET PATH}, {@code PUT PATH}, {@code
- * DELETE PATH}. {@code READ TOPIC} opens a reader, and {@code CLOSE} ends it. Arguments: the URLs of
- * the web service and of the broker.
+ * DELETE PATH}. {@code READ TOPIC} opens a reader, and {@code CLOSE} ends it. Arguments: the URLs
+ * of the web service and of the broker.
  */
 public final class PulsarUser {
 

@@ -10,8 +10,8 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /**
  * Uses a RocketMQ: {@code send TOPIC}, {@code subscribe TOPIC GROUP}, {@code leave GROUP}, {@code
- * drop GROUP}. Its producer traces messages. {@code registered PREFIX} fails unless the broker knows
- * a group of producers with such a name.
+ * drop GROUP}. Its producer traces messages. {@code registered PREFIX} fails unless the broker
+ * knows a group of producers with such a name.
  */
 public final class RocketMqClient {
 

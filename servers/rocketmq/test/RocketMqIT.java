@@ -1,13 +1,13 @@
 package dev.usagetelemetry.it.server;
 
-import java.util.List;
-import dev.usagetelemetry.it.process.Wait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.assertion.AgentPromises;
 import dev.usagetelemetry.it.assertion.WarningsOnly;
 import dev.usagetelemetry.it.cost.Footprint;
+import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

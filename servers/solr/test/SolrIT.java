@@ -1,10 +1,10 @@
 package dev.usagetelemetry.it.server;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.usagetelemetry.it.artifact.Run;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs unmodified Apache Solr from its published artifacts. */
 class SolrIT extends ServerTrial<Solr> {

@@ -62,7 +62,8 @@ class TrinoIT extends ServerTrial<Trino> {
   }
 
   @Test
-  void a_worker_with_optional_authentication_behind_a_proxy_is_secure_without_tls() throws Exception {
+  void a_worker_with_optional_authentication_behind_a_proxy_is_secure_without_tls()
+      throws Exception {
     var key = Files.writeString(directory.resolve("key"), "UExBTlRFRC1rZXk".repeat(4));
     assertReports(
         server(newest(), directory)

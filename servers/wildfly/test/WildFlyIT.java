@@ -65,7 +65,8 @@ class WildFlyIT extends ServerTrial<WildFly> {
     node.awaitNext("{configuration: {insecure: true, listenerCount: 1}}");
     // Such a listener speaks plain AJP with a proxy, and only that proxy has TLS.
     node.server()
-        .manage(web + "ajp-listener/ajp", "operation: 'add', 'socket-binding': 'ajp', scheme: 'https'");
+        .manage(
+            web + "ajp-listener/ajp", "operation: 'add', 'socket-binding': 'ajp', scheme: 'https'");
     node.awaitNext("{configuration: {insecure: true, enableAjp: true, listenerCount: 2}}");
     node.server().manage(web + "http-listener/default", off.formatted("enable-http2"));
     node.awaitNext("{configuration: {enableHttp2: true, processState: 'ReloadRequired'}}");
