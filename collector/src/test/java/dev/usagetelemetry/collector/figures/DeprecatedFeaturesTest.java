@@ -110,6 +110,28 @@ class DeprecatedFeaturesTest {
         .startsWith("backups 1 of 5", "logins.Stomp 1 of 4");
   }
 
+  @Test
+  void a_deprecated_word_that_another_has_replaced_on_the_same_day_is_not_unused()
+      throws Exception {
+    var schema = JobMq.withDeprecations();
+    var words = schema.withArray("/properties/environment/properties/linuxDistribution/anyOf");
+    words.addObject().put("const", "Ubuntu").put("deprecated", true);
+    var product =
+        new JobMq(
+            folder.resolve("data"),
+            Files.writeString(folder.resolve("job-mq.json"), schema.toString()));
+    for (var word : List.of("Debian", "Ubuntu")) {
+      product.store(
+          LAST, messages(1, node -> "'environment':{'linuxDistribution':'" + word + "'}"));
+    }
+
+    var page = Page.html(product.figures(Policies.of(new Threshold(1)), JobMq.TODAY));
+
+    assertThat(page.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "))
+        .contains("Ubuntu In use", "Debian Unknown")
+        .doesNotContain("Debian No use seen");
+  }
+
   @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

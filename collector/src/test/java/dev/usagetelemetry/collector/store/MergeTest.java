@@ -86,6 +86,15 @@ class MergeTest {
   }
 
   @Test
+  void uses_add_up_even_if_a_policy_withholds_their_period() throws Exception {
+    store(
+        "{'uptime':'01:00:00.1','transactions':{'Commit':20}}",
+        "{'uptime':'02:00:00.1','transactions':{}}");
+
+    assertThat(rows("\"transactions.Commit\"")).containsExactly(List.of(20L));
+  }
+
+  @Test
   void the_largest_count_stands_for_coarse_messages() throws Exception {
     store("{'uptime':'01:00:00','countedFor':'01:00:00','transactions':{'Commit':20}}");
     pack();

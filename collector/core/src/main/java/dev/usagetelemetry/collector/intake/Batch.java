@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.intake;
 
 import dev.usagetelemetry.collector.schema.SchemaField;
+import dev.usagetelemetry.collector.store.Backlogs;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,7 @@ record Batch(List<StoredMessage> messages, Reply reply) {
         var delivery = envelope.open();
         if (delivery.isPresent()) {
           var message = reader.read(post.product(), post.named(), post.service(), delivery.get());
-          messages.add(message);
+          messages.add(Backlogs.mark(message, post.backlog()));
           grown = message.body().contains(SchemaField.UNKNOWN) ? message.body().length() : 0;
         }
       } catch (RefusedRequest bad) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the {@code Content-Type}
  * @param key the idempotency key, or null
  * @param source the source of a CloudEvent whose attributes a relay has moved into headers
+ * @param backlog the mark that {@code ledger send} gives to the messages of one server
  * @param service the unvalidated service label for all its messages
  */
 public record Post(
@@ -29,6 +30,7 @@ public record Post(
     String type,
     @Nullable String key,
     String source,
+    String backlog,
     String service,
     boolean asksForNotices) {
 
@@ -48,6 +50,7 @@ public record Post(
         word(headers, "Content-Type"),
         key == null || key.isBlank() ? null : key,
         word(headers, "ce-source"),
+        word(headers, "Usage-Telemetry-Backlog"),
         String.join(",", headers.getAll("Usage-Telemetry-Service")).strip(),
         NoticeReplies.areAskedFor(headers));
   }

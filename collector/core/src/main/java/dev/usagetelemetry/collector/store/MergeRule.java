@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.function.LongBinaryOperator;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,9 +45,8 @@ final class MergeRule {
     var isCoarse = Precision.isCoarse(later);
     // If a counter's type differs between releases, counts from another version cannot be added.
     var countsFit = !hasRetypedCounter || earlier.path("version").equals(later.path("version"));
-    if (countsFit && earlier.has(SchemaField.COUNTED_FOR)) {
-      LongBinaryOperator uses =
-          isCoarse && Precision.isCoarse(earlier) ? Math::max : MergeRule::add;
+    LongBinaryOperator uses = isCoarse && Precision.isCoarse(earlier) ? Math::max : MergeRule::add;
+    if (countsFit) {
       countersOf(later)
           .forEach(
               (path, meaning) -> {
@@ -56,6 +54,8 @@ final class MergeRule {
                     earlier, later, path, meaning == SchemaField.Meaning.PEAK ? Math::max : uses);
                 keepLoss(earlier, later, path);
               });
+    }
+    if (countsFit && earlier.has(SchemaField.COUNTED_FOR)) {
       later.put(
           SchemaField.COUNTED_FOR,
           uses.applyAsLong(
@@ -132,22 +132,46 @@ final class MergeRule {
   private static void keepLoss(ObjectNode earlier, ObjectNode later, List<String> path) {
     var name = String.join(".", path);
     for (var text : List.of(name, SchemaField.digest(name), SchemaField.digest(path.get(0)))) {
-      var mark = JsonNodeFactory.instance.stringNode(text);
-      if (earlier.path(SchemaField.UNKNOWN).valueStream().anyMatch(mark::equals)
-          && later.path(SchemaField.UNKNOWN).valueStream().noneMatch(mark::equals)) {
-        later.withArrayProperty(SchemaField.UNKNOWN).add(mark);
+      if (isListedAsLost(earlier, text)) {
+        listAsLost(later, text);
       }
     }
   }
 
+  private static boolean isListedAsLost(ObjectNode message, String mark) {
+    return message
+        .path(SchemaField.UNKNOWN)
+        .valueStream()
+        .anyMatch(each -> mark.equals(each.stringValue("")));
+  }
+
+  private static void listAsLost(ObjectNode message, String mark) {
+    if (!isListedAsLost(message, mark)) {
+      message.withArrayProperty(SchemaField.UNKNOWN).add(mark);
+    }
+  }
+
+  /**
+   * Copies an earlier use of a deprecated feature. If the field cannot take it, as when it has
+   * another deprecated word, the field is listed as incomplete, so that nobody concludes "no use".
+   */
   private void keepUse(Deprecation feature, ObjectNode earlier, ObjectNode later) {
     for (var field : feature.fields()) {
       var before = at(earlier, field.sentAs());
-      var fits =
-          !product.history().isRetyped(field)
-              || earlier.path("version").equals(later.path("version"));
-      if (fits && isUse(feature, before) && !isUse(feature, at(later, field.sentAs()))) {
-        set(later, field.sentAs(), before);
+      var now = at(later, field.sentAs());
+      keepLoss(earlier, later, field.sentAs());
+      if (isUse(feature, before) && !isUse(feature, now)) {
+        var fits =
+            !product.history().isRetyped(field)
+                || earlier.path("version").equals(later.path("version"));
+        var isTaken =
+            product.deprecations().stream()
+                .anyMatch(other -> other.fields().contains(field) && isUse(other, now));
+        if (fits && !isTaken) {
+          set(later, field.sentAs(), before);
+        } else {
+          listAsLost(later, SchemaField.digest(String.join(".", field.sentAs())));
+        }
       }
     }
   }

@@ -66,14 +66,10 @@ public final class MergedMessages {
       ) ORDER BY node, place
       """;
 
-  /**
-   * Combines the messages that needed no merging with the merged messages. An unmerged message gets
-   * no fingerprint (hash) if its node key is a version 3 UUID, because such a key is made up for
-   * that one message and already identifies it.
-   */
+  /** Combines the messages that needed no merging with the merged messages. */
   private static final String RESULT =
       """
-      SELECT node, body, CASE WHEN uuid_extract_version(node) <> 3 THEN [%s] END AS %s
+      SELECT node, body, [%s] AS %s
       FROM %s ANTI JOIN shared USING (node)
       UNION ALL SELECT node, body, fingerprints::UINTEGER[] FROM merged
       """;

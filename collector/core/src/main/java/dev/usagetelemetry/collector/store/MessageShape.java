@@ -103,7 +103,8 @@ final class MessageShape {
       } else if (entry.getKey().equals(ServiceColumns.SERVICE)) {
         // A service label is always text, even if it looks like a UUID or a time span.
         below(ServiceColumns.SERVICE).kinds.add(Kind.WORD);
-      } else if (!entry.getKey().equals(Precision.COARSE)) {
+      } else if (!entry.getKey().equals(Precision.COARSE)
+          && !entry.getKey().equals(Backlogs.OWN_KEY)) {
         below(entry.getKey()).add(entry.getValue());
       }
     }

@@ -129,9 +129,7 @@ public final class ParquetWriter {
       throws SQLException, IOException {
     var older = Optional.of(rows).filter(Files::exists);
     var isOwn = "product = " + DuckDb.quoteLiteral(product.id());
-    var messages =
-        "(SELECT node, body, rowid AS place FROM messages WHERE %s AND %s)"
-            .formatted(isOwn, range.condition());
+    var messages = Backlogs.messages(connection, isOwn, range);
     var shape = MessageShape.of(product);
     var merged = MergedMessages.of(connection, product, messages, older, shape::addKeys);
     Rows.visit(
