@@ -103,6 +103,41 @@ class PolicyIT {
   }
 
   @Test
+  void a_ledger_without_an_endpoint_records_only_the_sections_of_the_policy() throws Exception {
+    var ledger = directory.resolve("ledger");
+    var policy = Files.writeString(directory.resolve("policy"), "mode=allow\nsections=uptime");
+    var store = new EventStore(directory);
+    var command = store.command(EventStore.settings(",ledger=" + ledger));
+    try (var process = store.start(command.variable("USAGE_TELEMETRY_POLICY", policy.toString()))) {
+      process.awaitOnConsole("not sent, since no endpoint is set");
+      Wait.until(() -> Files.exists(ledger) && Files.readString(ledger).endsWith("\n"));
+    }
+
+    assertThat(Receiver.parse(Files.readAllLines(ledger).get(0)).path("message").propertyNames())
+        .containsExactly("uptime");
+  }
+
+  @Test
+  void a_ledger_is_not_sent_to_an_endpoint_that_the_policy_of_its_server_lacks() throws Exception {
+    var ledger = directory.resolve("ledger");
+    try (var other = new Receiver();
+        var process = start("mode=redirect\nendpoint=" + other.url() + "own", other)) {
+      Wait.until(() -> Files.exists(ledger) && Files.readString(ledger).contains("\n"));
+      var entry = Files.readAllLines(ledger).get(0);
+      Files.writeString(directory.resolve("copy"), entry + "\n");
+
+      assertThat(entry)
+          .as(process.console())
+          .contains("\"allowedEndpoints\":[\"" + other.url() + "own\"]");
+      assertThat(
+              AgentTool.in(directory)
+                  .run("ledger", "send", "copy", "--endpoint", other.url())
+                  .out())
+          .contains("0 sent, 1 could not be sent");
+    }
+  }
+
+  @Test
   void a_policy_in_a_folder_that_everybody_may_write_cannot_redirect() throws Exception {
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
     try (var theirs = new Receiver();

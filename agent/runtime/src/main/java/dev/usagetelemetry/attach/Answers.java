@@ -198,8 +198,8 @@ public final class Answers {
     var assembler = reporter.messages().assembler();
     var begin = System.nanoTime();
     var whole = assembler.report(Occasion.PREVIEW);
-    var consent = reporter.consent();
-    var report = whole.sending(consent::covers, consent::coversToken);
+    var allowed = reporter.consent().limits();
+    var report = whole.sending(allowed::covers, allowed::coversToken);
     answer.writeName("message").writeRawValue(MessageJson.indented(report.message()));
     if (!report.withheld().isEmpty()) {
       answer.writeName("keptBack").writeRawValue(MessageJson.indented(report.withheld()));
@@ -286,7 +286,10 @@ public final class Answers {
         .writeStringProperty("nextReport", nextReport)
         .writeStringProperty("lastReport", status.getLastReport())
         .writeStringProperty("lastOutcome", status.getLastOutcome());
-    consent.renewal().ifPresent(line -> answer.writeStringProperty("renewal", line.body()));
+    consent
+        .limits()
+        .renewal()
+        .ifPresent(line -> answer.writeStringProperty("renewal", line.body()));
     var granted = consent.asGranted();
     if (granted == null || granted.allowsLabel()) {
       context

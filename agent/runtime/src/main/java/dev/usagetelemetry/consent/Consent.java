@@ -50,29 +50,11 @@ public sealed interface Consent {
   String describe();
 
   /**
-   * Returns whether the policy and the opt-in allow a field. If nothing may be sent, this is true
-   * for every field, so that the logged message stays whole.
-   *
-   * @param field the field with its section, such as {@code cluster.nodeState}
+   * Returns what the policy and the opt-in withhold from a message that is sent now or later. If
+   * nothing may be sent, nothing is withheld, so that the logged message stays whole.
    */
-  default boolean covers(String field) {
-    return true;
-  }
-
-  /**
-   * Returns true unless the opt-in is limited to an earlier release's fields and does not cover
-   * this token (a word from the profile's fixed list) in this field.
-   */
-  default boolean coversToken(String field, String token) {
-    return true;
-  }
-
-  /**
-   * Returns the log line that says how to opt in to the current fields, if messages are sent under
-   * an opt-in to an earlier release's fields.
-   */
-  default Optional<LogText> renewal() {
-    return Optional.empty();
+  default MessageLimits limits() {
+    return MessageLimits.NONE;
   }
 
   /**
@@ -164,22 +146,8 @@ public sealed interface Consent {
     }
 
     @Override
-    public boolean covers(String field) {
-      return (policy == null || policy.allowsSectionOf(field))
-          && (yes == null || yes.covers(field))
-          && (now == null || now.covers(field));
-    }
-
-    @Override
-    public boolean coversToken(String field, String token) {
-      return (yes == null || yes.covers(field, token))
-          && (now == null || now.coversToken(field, token));
-    }
-
-    @Override
-    public Optional<LogText> renewal() {
-      var ofStart = yes == null ? Optional.<LogText>empty() : yes.renewal();
-      return ofStart.isPresent() || now == null ? ofStart : now.renewal();
+    public MessageLimits limits() {
+      return new MessageLimits(policy, yes, now == null ? null : now.limits());
     }
   }
 
@@ -282,7 +250,14 @@ public sealed interface Consent {
     }
   }
 
-  record NoEndpoint() implements Consent {
+  /** Only an endpoint is missing, so a ledger's copy of the message may be sent later. */
+  record NoEndpoint(@Nullable Policy policy, OptIn.@Nullable Yes yes, @Nullable Consent now)
+      implements Consent {
+    @Override
+    public MessageLimits limits() {
+      return new MessageLimits(policy, yes, now == null ? null : now.limits());
+    }
+
     @Override
     public LogText notSent() {
       return LogLine.NO_ENDPOINT.with();
@@ -367,7 +342,7 @@ public sealed interface Consent {
     }
     return settings.endpoint().isPresent()
         ? new Granted(settings.endpoint().get(), policy, (OptIn.Yes) answer, null)
-        : new NoEndpoint();
+        : new NoEndpoint(policy, (OptIn.Yes) answer, null);
   }
 
   /**
@@ -384,6 +359,8 @@ public sealed interface Consent {
     } else if (second == null && !(now instanceof NoEndpoint)) {
       return now;
     }
-    return first == null && second == null ? atStart : new PolicyChanged();
+    return second == null && atStart instanceof NoEndpoint none
+        ? new NoEndpoint(none.policy, none.yes, now)
+        : new PolicyChanged();
   }
 }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.ledger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.report.MessageJson;
+import dev.usagetelemetry.schedule.CycleOutcome;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * before and a line after, with the same id, so that a JVM that dies in between leaves a trace.
  *
  * @param time when the line was written; stored to the second
+ * @param id random; also the idempotency key of every request with this message
  * @param profile the id of the message's profile
  * @param message compact JSON; null on a line with only the outcome
  * @param leftOut the reason for each part of the message that could not be read
@@ -31,7 +33,7 @@ public record Entry(
     String profile,
     @Nullable String message,
     Map<String, String> leftOut,
-    @Nullable String outcome,
+    @Nullable CycleOutcome outcome,
     @Nullable Evidence evidence,
     List<String> notices) {
 
@@ -45,11 +47,19 @@ public record Entry(
    * @param consent the decision in words
    * @param fields the name (a hash) of the message's set of fields
    * @param endpoint where the message may be sent; empty if it may not
+   * @param allowedEndpoints the only URLs to which a policy lets the message go, also from another
+   *     machine; empty for any
    * @param optOuts the names of the opt-out variables, first the one that operators are told to
    *     use; a machine that sends the message later checks them
    */
-  public record Evidence(String consent, String fields, String endpoint, List<String> optOuts) {
+  public record Evidence(
+      String consent,
+      String fields,
+      String endpoint,
+      List<String> allowedEndpoints,
+      List<String> optOuts) {
     public Evidence {
+      allowedEndpoints = List.copyOf(allowedEndpoints);
       optOuts = List.copyOf(optOuts);
     }
   }
@@ -88,12 +98,18 @@ public record Entry(
             json.writeEndObject();
           }
           if (outcome != null) {
-            json.writeStringProperty("outcome", outcome);
+            json.writeStringProperty("outcome", outcome.toString());
+            json.writeStringProperty("delivery", DeliveryStatus.of(outcome).toString());
           }
           if (evidence != null) {
             json.writeStringProperty("consent", evidence.consent());
             json.writeStringProperty("fields", evidence.fields());
             json.writeStringProperty("endpoint", evidence.endpoint());
+            if (!evidence.allowedEndpoints().isEmpty()) {
+              json.writeArrayPropertyStart("allowedEndpoints");
+              evidence.allowedEndpoints().forEach(json::writeString);
+              json.writeEndArray();
+            }
             json.writeArrayPropertyStart("optOuts");
             evidence.optOuts().forEach(json::writeString);
             json.writeEndArray();

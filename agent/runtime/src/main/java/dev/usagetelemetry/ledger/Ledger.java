@@ -14,7 +14,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Appends each message to a file, for people who have to account for what was sent. Every entry has
@@ -72,7 +73,9 @@ public final class Ledger {
     try {
       var lock = lock();
       try {
-        return end().stream().anyMatch(line -> line.text().contains(quoted));
+        var isFound = new AtomicBoolean();
+        end(line -> isFound.compareAndSet(false, line.text().contains(quoted)));
+        return isFound.get();
       } finally {
         lock.close();
       }
@@ -89,27 +92,27 @@ public final class Ledger {
     return LedgerLock.take(files.lock(), timeout);
   }
 
-  private List<LedgerLine> end() throws IOException {
+  private LedgerFiles.End end(Consumer<LedgerLine> each) throws IOException {
     // A file that this process has open for writing or has locked belongs to the host application.
     // Do not even read it, since closing it would release the host's locks.
     var file = files.file().toFile();
     if (!hasWritten && file.exists() && OpenFiles.isInUse(file)) {
       throw new NotALedger();
     }
-    return files.end();
+    return files.end(each);
   }
 
   private void appendNow(Entry entry) throws IOException {
     var lock = lock();
     try {
-      var end = end();
-      var last = end.isEmpty() ? null : end.get(end.size() - 1);
+      var end = end(line -> {});
+      var last = end.last();
       var isClosed = last == null || last.isClosed();
       if (isClosed && files.isFull()) {
         files.rotate();
       }
       var before = last == null ? Entry.NO_PREVIOUS_HASH : last.hash();
-      var line = entry.line(LedgerLine.lastNumber(end) + 1, before);
+      var line = entry.line(end.number() + 1, before);
       write((isClosed ? "" : "\n") + line + "\n");
       hasWritten = true;
     } finally {

@@ -1,10 +1,12 @@
 package dev.usagetelemetry.ledger;
 
-import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.Presence;
+import dev.usagetelemetry.file.StreamedFile;
 import dev.usagetelemetry.file.UnusableFile;
 import dev.usagetelemetry.ledger.LedgerLine.Kind;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,6 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a ledger: the current file and the rotated ones, of which {@code FILE.1} is the
@@ -24,12 +29,10 @@ public final class LedgerFiles {
   private static final long ROTATION_BYTES = 1024 * 1024;
 
   /**
-   * The largest file that can be a ledger: a full file, one more message, and some room to spare.
+   * The largest file that a server continues: a full file, one more message, and some room to
+   * spare.
    */
   private static final int MAX_FILE_BYTES = 8 * 1024 * 1024;
-
-  /** Far more than a full file has. Millions of short lines would fill the heap. */
-  private static final int MAX_LINES = 50_000;
 
   private static final int MAX_READ_ATTEMPTS = 20;
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
@@ -79,47 +82,34 @@ public final class LedgerFiles {
   }
 
   /**
-   * Reads all lines of all files, the oldest first. After a failure, as when a server writes at the
-   * same time, it retries for about 0.2 seconds.
+   * Passes on all lines of all files, the oldest first. It opens the files beforehand, so that a
+   * server may rotate them meanwhile. If that fails, it retries for about 0.2 seconds.
    *
-   * @throws UnusableFile if a file is not regular, too long or unreadable
+   * @param each returns false to skip the rest of the line's file
+   * @throws UnusableFile if a file is not regular or unreadable
    */
-  public List<LedgerLine> lines() throws UnusableFile {
+  public void read(Predicate<LedgerLine> each) throws IOException {
     for (var tries = 1; ; tries++) {
+      var streams = new ArrayList<InputStream>();
       try {
-        return linesNow();
-      } catch (UnusableFile unusable) {
+        for (var one : oldestFirst()) {
+          streams.add(StreamedFile.open(one.toFile()));
+        }
+        for (var stream : streams) {
+          LedgerLine.read(stream, each);
+        }
+        return;
+      } catch (UnusableFile | FileNotFoundException maybeRotated) {
         if (tries == MAX_READ_ATTEMPTS) {
-          throw unusable;
+          throw maybeRotated;
         }
         LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+      } finally {
+        for (var stream : streams) {
+          stream.close();
+        }
       }
     }
-  }
-
-  private List<LedgerLine> linesNow() throws UnusableFile {
-    var lines = new ArrayList<LedgerLine>();
-    for (var each : oldestFirst()) {
-      lines.addAll(lines(each));
-    }
-    LedgerLine.markForeignLines(lines);
-    return lines;
-  }
-
-  private static List<LedgerLine> lines(Path file) throws UnusableFile {
-    var bytes = NamedFile.bytes(file.toFile(), MAX_FILE_BYTES);
-    if (hasTooManyLines(bytes)) {
-      throw new UnusableFile("has more lines than a ledger can have");
-    }
-    return LedgerLine.all(bytes);
-  }
-
-  private static boolean hasTooManyLines(byte[] bytes) {
-    var lineEnds = 0;
-    for (var each : bytes) {
-      lineEnds += each == '\n' ? 1 : 0;
-    }
-    return lineEnds > MAX_LINES;
   }
 
   /**
@@ -131,50 +121,46 @@ public final class LedgerFiles {
   }
 
   /**
-   * Reads the end of the hash chain: the lines of the newest file that has an entry, and of any
-   * newer files.
+   * Reads the end of the hash chain: the newest file that has an entry, and any newer files.
    *
+   * @param each is called with the lines of these files
    * @throws NotALedger if one of the files is not a ledger
    */
-  List<LedgerLine> end() throws IOException {
-    var end = new ArrayList<LedgerLine>();
+  End end(Consumer<LedgerLine> each) throws IOException {
     var files = oldestFirst();
-    for (var i = files.size() - 1; i >= 0 && LedgerLine.lastNumber(end) == 0; i--) {
-      end.addAll(0, ownLines(files.get(i)));
+    var number = 0L;
+    LedgerLine last = null;
+    for (var i = files.size() - 1; i >= 0 && number == 0; i--) {
+      var end = endOf(files.get(i), each);
+      number = end.number();
+      last = last == null ? end.last() : last;
     }
-    LedgerLine.markForeignLines(end);
-    if (!end.isEmpty() && end.get(end.size() - 1).kind() == Kind.FOREIGN) {
+    if (last != null && last.kind() == Kind.CUT_SHORT && !last.canStartEntry(number + 1)) {
       throw new NotALedger();
     }
-    return end;
+    return new End(number, last);
   }
 
-  /**
-   * Reads the lines of a ledger file, and throws {@link NotALedger} for any other file. A ledger
-   * ends with an entry, perhaps followed by truncated lines. A file without an entry must be empty
-   * or hold only the start of one, since other files begin with a brace too.
-   */
-  private static List<LedgerLine> ownLines(Path file) throws IOException {
+  /** The number of a ledger's last entry and its last line; 0 and null if it has none. */
+  record End(long number, @Nullable LedgerLine last) {}
+
+  private static FileEnd endOf(Path file, Consumer<LedgerLine> each) throws IOException {
     if (file.toFile().length() > MAX_FILE_BYTES) {
       throw new NotALedger();
     }
-    var bytes = NamedFile.bytes(file.toFile(), MAX_FILE_BYTES);
-    if (hasTooManyLines(bytes)) {
+    var end = new FileEnd();
+    try (var in = StreamedFile.open(file.toFile())) {
+      LedgerLine.read(
+          in,
+          line -> {
+            each.accept(line);
+            return end.add(line);
+          });
+    }
+    if (!end.isLedger()) {
       throw new NotALedger();
     }
-    var lines = LedgerLine.all(bytes);
-    var whole = lines.size();
-    while (whole > 0 && lines.get(whole - 1).kind() == Kind.CUT_SHORT) {
-      whole--;
-    }
-    var isOurs =
-        whole > 0
-            ? lines.get(whole - 1).kind() == Kind.ENTRY
-            : lines.isEmpty() || (lines.size() == 1 && lines.get(0).isRecognizable());
-    if (!isOurs) {
-      throw new NotALedger();
-    }
-    return lines;
+    return end;
   }
 
   boolean isFull() {
@@ -189,7 +175,7 @@ public final class LedgerFiles {
    */
   void rotate() throws IOException {
     for (var each : oldestFirst()) {
-      if (LedgerLine.lastNumber(ownLines(each)) == 0) {
+      if (endOf(each, line -> {}).number() == 0) {
         throw new NotALedger();
       }
     }

@@ -1,21 +1,21 @@
 package dev.usagetelemetry.ledger;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.util.ArrayList;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
-import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
  * A line of a ledger file, as it was read.
  *
- * @param number the number of the entry, from 1; 0 for a truncated or foreign line
- * @param previousHash the hash of the previous line, as the entry states it; empty for a truncated
- *     or foreign line
+ * @param number the number of the entry, from 1; 0 for any other line
+ * @param previousHash the hash of the previous line, as the entry states it; empty for any other
+ *     line
+ * @param hash empty for a line that the agent cannot have written
  * @param text the line, with bytes that are not UTF-8 replaced
  * @param isClosed whether it has a line end, which only the last line of a file may lack
  */
@@ -28,6 +28,10 @@ public record LedgerLine(
     CUT_SHORT("was cut short while it was written"),
     /** A line that looks like an entry but is not valid UTF-8, which the agent never writes. */
     NOT_TEXT("is not UTF-8 text"),
+    EMPTY("is empty"),
+    WINDOWS_LINE_END("has a Windows line end (CR LF), from an editor or a copy in text mode"),
+    BYTE_ORDER_MARK("begins with a byte order mark, which an editor has added"),
+    TOO_LONG("is longer than 2 MiB"),
     /** A line that is neither an entry nor the start of an entry, so somebody else wrote it. */
     FOREIGN("is not a line of a ledger");
 
@@ -46,72 +50,81 @@ public record LedgerLine(
     }
   }
 
+  /** A file with more lines that are no entries is not a ledger, so a reader can stop there. */
+  public static final int MAX_OTHER_LINES = 1000;
+
+  /** Far more than the largest message needs. */
+  private static final int MAX_BYTES = 2 * 1024 * 1024;
+
   private static final String ENTRY_PREFIX = "{\"n\":";
 
   private static final Pattern ENTRY =
-      Pattern.compile("\\{\"n\":([0-9]{1,18}),.*\"before\":\"([0-9a-f]{64})\"}");
+      Pattern.compile("\\{\"n\":([0-9]{1,18}),[^\r]*\"before\":\"([0-9a-f]{64})\"}");
+
+  /** Passes on each line of a stream until {@code each} returns false. Holds only one line. */
+  public static void read(InputStream in, Predicate<LedgerLine> each) throws IOException {
+    var line = new ByteArrayOutputStream();
+    var buffer = new byte[8192];
+    for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+      var begin = 0;
+      for (var i = 0; i <= length; i++) {
+        if (i == length || buffer[i] == '\n') {
+          line.write(buffer, begin, Math.min(i - begin, MAX_BYTES - line.size()));
+          begin = i + 1;
+          if (i < length) {
+            if (!each.test(of(line.toByteArray(), true))) {
+              return;
+            }
+            line.reset();
+          }
+        }
+      }
+    }
+    if (line.size() > 0) {
+      var unused = each.test(of(line.toByteArray(), false));
+    }
+  }
 
   private static LedgerLine of(byte[] bytes, boolean isClosed) {
-    var hash = Entry.hash(bytes);
+    if (bytes.length == 0 || bytes.length == MAX_BYTES) {
+      return new LedgerLine(
+          bytes.length == 0 ? Kind.EMPTY : Kind.TOO_LONG, 0, "", "", "", isClosed);
+    }
     var text = new String(bytes, UTF_8);
-    // Decode as ISO-8859-1, one character for each byte, so that the pattern also matches invalid
-    // UTF-8.
-    var entry = ENTRY.matcher(new String(bytes, ISO_8859_1));
+    var entry = ENTRY.matcher(text);
     if (!entry.matches()) {
-      var kind = canStartEntry(bytes) ? Kind.CUT_SHORT : Kind.FOREIGN;
+      var kind = kindOfOther(text);
+      var hash = kind == Kind.CUT_SHORT ? Entry.hash(bytes) : "";
       return new LedgerLine(kind, 0, "", hash, text, isClosed);
     }
     return new LedgerLine(
-        isText(bytes) ? Kind.ENTRY : Kind.NOT_TEXT,
+        Arrays.equals(bytes, text.getBytes(UTF_8)) ? Kind.ENTRY : Kind.NOT_TEXT,
         Long.parseLong(entry.group(1)),
         entry.group(2),
-        hash,
+        Entry.hash(bytes),
         text,
         isClosed);
   }
 
-  static long lastNumber(List<LedgerLine> lines) {
-    var last = 0L;
-    for (var line : lines) {
-      last = line.kind() == Kind.ENTRY ? line.number() : last;
+  private static Kind kindOfOther(String text) {
+    var written = withoutZeros(text);
+    if (text.startsWith("\uFEFF" + ENTRY_PREFIX)) {
+      return Kind.BYTE_ORDER_MARK;
+    } else if (!written.startsWith(ENTRY_PREFIX) && !ENTRY_PREFIX.startsWith(written)) {
+      return Kind.FOREIGN;
+    } else if (text.endsWith("\r")) {
+      return Kind.WINDOWS_LINE_END;
     }
-    return last;
+    // JSON escapes control characters, so somebody else has written a line that has one.
+    return written.chars().anyMatch(character -> character < ' ') ? Kind.FOREIGN : Kind.CUT_SHORT;
   }
 
-  static List<LedgerLine> all(byte[] bytes) {
-    var lines = new ArrayList<LedgerLine>();
-    var begin = 0;
-    for (var i = 0; i <= bytes.length; i++) {
-      if (i == bytes.length ? begin < i : bytes[i] == '\n') {
-        lines.add(of(Arrays.copyOfRange(bytes, begin, i), i < bytes.length));
-        begin = i + 1;
-      }
-    }
-    return lines;
-  }
-
-  private static boolean isText(byte[] bytes) {
-    try {
-      var unused = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      return true;
-    } catch (CharacterCodingException notUtf8) {
-      return false;
-    }
-  }
-
-  /** Returns whether these bytes can be the start of an entry, whatever its number. */
-  static boolean canStartEntry(byte[] line) {
-    var all = new String(line, ISO_8859_1);
-    var written = withoutZeros(all);
-    return !all.isEmpty()
-        && (written.startsWith(ENTRY_PREFIX) || ENTRY_PREFIX.startsWith(written))
-        // Reject raw control characters, since JSON escapes them: somebody else wrote such a line,
-        // or gave it a Windows line end.
-        && written.chars().noneMatch(character -> character < ' ');
-  }
-
-  static boolean canStartEntry(String text, long number) {
-    var begin = ENTRY_PREFIX + number + ",\"time\":\"";
+  /**
+   * Returns whether this truncated line can be the start of the entry with this number. The entry
+   * after a truncated line reuses its number.
+   */
+  boolean canStartEntry(long next) {
+    var begin = ENTRY_PREFIX + next + ",\"time\":\"";
     var written = withoutZeros(text);
     return written.startsWith(begin) || begin.startsWith(written);
   }
@@ -122,22 +135,6 @@ public record LedgerLine(
    */
   boolean isRecognizable() {
     return !isClosed && withoutZeros(text).length() >= ENTRY_PREFIX.length();
-  }
-
-  /**
-   * Reclassifies a truncated line as {@code FOREIGN} (not written by the agent) unless it can be
-   * the start of an entry with the next number. The entry after a truncated line reuses its number.
-   */
-  static void markForeignLines(List<LedgerLine> lines) {
-    var next = 1 + lines.stream().mapToLong(LedgerLine::number).max().orElse(0);
-    for (var i = lines.size() - 1; i >= 0; i--) {
-      var line = lines.get(i);
-      if (line.kind() == Kind.CUT_SHORT && !canStartEntry(line.text(), next)) {
-        lines.set(
-            i, new LedgerLine(Kind.FOREIGN, 0, "", line.hash(), line.text(), line.isClosed()));
-      }
-      next = line.number() > 0 ? line.number() : next;
-    }
   }
 
   /**

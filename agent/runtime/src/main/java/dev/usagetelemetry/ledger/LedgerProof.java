@@ -5,85 +5,95 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of a check that the lines of a ledger are complete and unchanged. The check stops at
- * the first problem.
- *
- * @param lines how many lines there are
- * @param first the number of the first entry; more than 1 after rotation has deleted files, 0 if
- *     none was found
- * @param last the hash of the last line that was followed, to compare with a hash noted elsewhere
- * @param cutShort the positions, from 1, of truncated lines; the chain continues after them
- * @param problem what is wrong; empty if nothing is
+ * Checks, line by line, that a ledger's entries follow each other and that each has the hash of the
+ * line before it. Nothing in the file proves its last line. Not thread-safe.
  */
-public record LedgerProof(
-    int lines, long first, String last, List<Integer> cutShort, String problem) {
+public final class LedgerProof {
 
-  public LedgerProof {
-    cutShort = List.copyOf(cutShort);
-  }
+  private final boolean mayHaveLostOlder;
+  private final List<Long> cutShort = new ArrayList<>();
+  private long lines;
+  private long first;
+  private long number;
+  private String last = Entry.NO_PREVIOUS_HASH;
+  private String problem = "";
 
   /**
-   * Verifies the hash chain of a ledger's lines.
+   * Begins a check.
    *
    * @param mayHaveLostOlder whether rotation may have deleted the first entries
    */
-  public static LedgerProof of(List<LedgerLine> lines, boolean mayHaveLostOlder) {
-    var chain = new Chain(mayHaveLostOlder);
-    var problem = "";
-    for (var i = 0; i < lines.size() && problem.isEmpty(); i++) {
-      problem = chain.follow(lines.get(i), i + 1);
-    }
-    if (problem.isEmpty() && chain.first == 0) {
-      problem = "it has no complete line";
-    }
-    return new LedgerProof(lines.size(), chain.first, chain.before, chain.cutShort, problem);
+  public LedgerProof(boolean mayHaveLostOlder) {
+    this.mayHaveLostOlder = mayHaveLostOlder;
   }
 
-  private static final class Chain {
-    private final boolean mayHaveLostOlder;
-    private final List<Integer> cutShort = new ArrayList<>();
-    private long first;
-    private long number;
-    private String before = Entry.NO_PREVIOUS_HASH;
-
-    Chain(boolean mayHaveLostOlder) {
-      this.mayHaveLostOlder = mayHaveLostOlder;
+  /** Checks the next line, and returns what it shows to be wrong; empty if nothing. */
+  public String follow(LedgerLine line) {
+    lines++;
+    var found = "";
+    if (line.kind() == Kind.ENTRY) {
+      found = first == 0 ? begin(line) : continueWith(line);
+      number = line.number();
+      last = line.hash();
+    } else if (line.kind() == Kind.CUT_SHORT && mayBeInterrupted(line)) {
+      cutShort.add(lines);
+      last = line.hash();
+    } else {
+      var kind = line.kind() == Kind.CUT_SHORT ? Kind.FOREIGN : line.kind();
+      found = "line " + lines + " " + kind.words();
     }
+    problem = problem.isEmpty() ? found : problem;
+    return found;
+  }
 
-    String follow(LedgerLine line, int position) {
-      if (line.kind() == Kind.ENTRY) {
-        var problem = first == 0 ? begin(line, position) : continueWith(line, position);
-        number = line.number();
-        before = line.hash();
-        return problem;
-      }
-      if (line.kind() == Kind.CUT_SHORT) {
-        cutShort.add(position);
-        before = line.hash();
-        return "";
-      }
-      return "line " + position + " " + line.kind().words();
-    }
+  private boolean mayBeInterrupted(LedgerLine line) {
+    return cutShort.size() < LedgerLine.MAX_OTHER_LINES
+        && ((first == 0 && mayHaveLostOlder) || line.canStartEntry(number + 1));
+  }
 
-    private String begin(LedgerLine line, int position) {
-      first = line.number();
-      if (first != 1) {
-        return mayHaveLostOlder ? "" : "entry 1 is missing: the first entry has number " + first;
-      }
-      var expected = position == 1 ? Entry.NO_PREVIOUS_HASH : before;
-      return line.previousHash().equals(expected) ? "" : "entry 1 is not the start of a ledger";
+  private String begin(LedgerLine line) {
+    first = line.number();
+    if (first != 1) {
+      return mayHaveLostOlder ? "" : "entry 1 is missing: the first entry has number " + first;
     }
+    return line.previousHash().equals(last) ? "" : "entry 1 is not the start of a ledger";
+  }
 
-    private String continueWith(LedgerLine line, int position) {
-      if (line.number() != number + 1) {
-        return "entry " + number + " is followed by entry " + line.number();
-      }
-      if (line.previousHash().equals(before)) {
-        return "";
-      }
-      return cutShort.contains(position - 1)
-          ? "line " + (position - 1) + " was changed after entry " + line.number() + " was written"
-          : "entry " + number + " was changed after entry " + line.number() + " was written";
+  private String continueWith(LedgerLine line) {
+    if (line.number() != number + 1) {
+      return "entry " + number + " is followed by entry " + line.number();
     }
+    if (line.previousHash().equals(last)) {
+      return "";
+    }
+    var changed = cutShort.contains(lines - 1) ? "line " + (lines - 1) : "entry " + number;
+    return changed + " was changed after entry " + line.number() + " was written";
+  }
+
+  public long lines() {
+    return lines;
+  }
+
+  /**
+   * Returns the number of the first entry: more than 1 after rotation has deleted files, and 0 if
+   * none was found.
+   */
+  public long first() {
+    return first;
+  }
+
+  /** Returns the hash of the last line, to compare with a hash noted elsewhere. */
+  public String last() {
+    return last;
+  }
+
+  /** Returns the positions, from 1, of truncated lines. The chain continues after them. */
+  public List<Long> cutShort() {
+    return List.copyOf(cutShort);
+  }
+
+  /** Returns the first thing that is wrong; empty if nothing is. */
+  public String problem() {
+    return problem.isEmpty() && first == 0 ? "it has no complete line" : problem;
   }
 }

@@ -32,6 +32,7 @@ public final class LedgerRecorder implements CycleListener {
   private final Clock clock;
   private final List<String> noticed = new ArrayList<>();
   private @Nullable UUID underWay;
+  private boolean hasRecordedMessage;
   private boolean hasGivenUp;
 
   /**
@@ -49,12 +50,12 @@ public final class LedgerRecorder implements CycleListener {
   }
 
   @Override
-  public void sending(Report report, Consent.Granted consent) {
-    underWay = null;
-    var id = UUID.randomUUID();
+  public void sending(Report report, Consent.Granted consent, UUID key) {
+    underWay = key;
+    hasRecordedMessage = false;
     try {
-      append(id, report, null, consent);
-      underWay = id;
+      append(key, report, null, consent);
+      hasRecordedMessage = true;
     } catch (IOException retriedLater) {
       // Ignore the failed ledger write: ended() tries again, with the message and its outcome in
       // one line.
@@ -76,12 +77,10 @@ public final class LedgerRecorder implements CycleListener {
     var id = underWay;
     underWay = null;
     try {
-      if (id != null) {
-        append(
-            new Entry(
-                clock.instant(), id, profile, null, Map.of(), ending.toString(), null, noticed));
+      if (id != null && hasRecordedMessage) {
+        append(new Entry(clock.instant(), id, profile, null, Map.of(), ending, null, noticed));
       } else {
-        append(UUID.randomUUID(), report, ending.toString(), consent);
+        append(id == null ? UUID.randomUUID() : id, report, ending, consent);
       }
     } catch (NotALedger foreign) {
       hasGivenUp = true;
@@ -93,7 +92,7 @@ public final class LedgerRecorder implements CycleListener {
     }
   }
 
-  private void append(UUID id, Report report, @Nullable String outcome, Consent consent)
+  private void append(UUID id, Report report, @Nullable CycleOutcome outcome, Consent consent)
       throws IOException {
     append(
         new Entry(

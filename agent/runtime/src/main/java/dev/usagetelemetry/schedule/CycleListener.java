@@ -3,12 +3,17 @@ package dev.usagetelemetry.schedule;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.report.Report;
 import java.time.Duration;
+import java.util.UUID;
 
 /** Is notified of each message and its outcome, to keep a local record such as the ledger file. */
 public interface CycleListener {
 
-  /** Called once before the first attempt to send a message. */
-  default void sending(Report report, Consent.Granted consent) {}
+  /**
+   * Called once before the first attempt to send a message.
+   *
+   * @param key the idempotency key of the message's requests
+   */
+  default void sending(Report report, Consent.Granted consent, UUID key) {}
 
   /**
    * Called when an attempt to send has failed and another is planned.

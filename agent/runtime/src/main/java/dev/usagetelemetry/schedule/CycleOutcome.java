@@ -8,8 +8,12 @@ import java.util.Optional;
  *
  * @param reason why sending failed, in a few words without host or file names; empty if it did not
  *     fail
+ * @param mayHaveLeft whether any attempt has begun to write the message to a connection
  */
-public record CycleOutcome(Kind kind, String reason) {
+public record CycleOutcome(Kind kind, String reason, boolean mayHaveLeft) {
+
+  /** The start of the outcomes that say that a message has not left. */
+  public static final String NOT_SENT = "not sent: ";
 
   /**
    * The outcome of a message. Never change the constants' texts: ledger files store them, and
@@ -18,6 +22,8 @@ public record CycleOutcome(Kind kind, String reason) {
   public enum Kind {
     SENT("sent"),
     FAILED("failed"),
+    /** An attempt has failed after the message may have left, and then consent has ended. */
+    ABANDONED("abandoned"),
     STOPPED("not sent: the server stopped"),
     /**
      * The startup notice about telemetry or the message itself could not be shown to the operator.
@@ -38,7 +44,21 @@ public record CycleOutcome(Kind kind, String reason) {
   }
 
   public CycleOutcome(Kind kind) {
-    this(kind, "");
+    this(kind, "", kind == Kind.SENT);
+  }
+
+  /**
+   * Returns the outcome if the retries after this failure end early. A message that may have left
+   * never gets a text that begins with "not sent".
+   */
+  CycleOutcome endedBy(Kind end) {
+    if (!mayHaveLeft) {
+      return new CycleOutcome(end);
+    }
+    return end == Kind.STOPPED
+        ? this
+        : new CycleOutcome(
+            Kind.ABANDONED, reason + ", then " + end.token.replace(NOT_SENT, ""), true);
   }
 
   /** Parses the kind of an outcome that a ledger file has stored; empty if the text is unknown. */

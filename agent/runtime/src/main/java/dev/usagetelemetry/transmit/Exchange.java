@@ -30,6 +30,9 @@ final class Exchange implements Runnable {
   private @Nullable Outcome outcome;
   private boolean ended;
 
+  /** Set before the first write. {@link #end} reads it after it has closed the socket. */
+  private volatile boolean mayHaveLeft;
+
   Exchange(Connector connector, Request request, Clock clock, SwallowedErrors swallowed) {
     this.connector = connector;
     this.request = request;
@@ -43,7 +46,9 @@ final class Exchange implements Runnable {
       conclude(post());
     } catch (Throwable failure) {
       swallowed.note("sending", failure);
-      conclude(new Outcome.Failed(connector.explained(SendingException.failureOf(failure))));
+      conclude(
+          new Outcome.Failed(
+              connector.explained(SendingException.failureOf(failure)), mayHaveLeft));
     } finally {
       close();
     }
@@ -56,7 +61,7 @@ final class Exchange implements Runnable {
   synchronized Outcome end() {
     ended = true;
     close();
-    return outcome == null ? new Outcome.Failed(Failure.of(Kind.TIMED_OUT)) : outcome;
+    return outcome == null ? new Outcome.Failed(Failure.of(Kind.TIMED_OUT), mayHaveLeft) : outcome;
   }
 
   private Outcome post() throws IOException {
@@ -81,6 +86,7 @@ final class Exchange implements Runnable {
    * endpoint may answer and close before it has read everything, as with status 413.
    */
   private ResponseHead exchange(Socket connected, InputStream in) throws IOException {
+    mayHaveLeft = true;
     try {
       connected.getOutputStream().write(request.request(connector.endpoint()));
     } catch (IOException notRead) {

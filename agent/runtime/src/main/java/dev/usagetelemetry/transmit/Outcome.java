@@ -27,11 +27,19 @@ public sealed interface Outcome {
    * @param retryAfterSeconds the endpoint's {@code Retry-After} plus a random delay; empty if it
    *     sent none
    * @param isFinal whether the same message should not be tried again
+   * @param mayHaveLeft false only if no byte of the request was written
    */
-  record Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal)
+  record Failed(
+      Failure failure, OptionalLong retryAfterSeconds, boolean isFinal, boolean mayHaveLeft)
       implements Outcome {
-    public Failed(Failure failure) {
-      this(failure, OptionalLong.empty(), false);
+    /** Creates a temporary failure without a response. */
+    public Failed(Failure failure, boolean mayHaveLeft) {
+      this(failure, OptionalLong.empty(), false, mayHaveLeft);
+    }
+
+    /** Creates the failure for a response that does not accept the request. */
+    public Failed(Failure failure, OptionalLong retryAfterSeconds, boolean isFinal) {
+      this(failure, retryAfterSeconds, isFinal, true);
     }
 
     public String reason() {

@@ -11,6 +11,7 @@ import dev.usagetelemetry.model.ServiceLabel;
 import dev.usagetelemetry.report.MessageJson;
 import dev.usagetelemetry.settings.Settings;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public record Payload(
 
   private static final String EVENT = "dev.usagetelemetry.message";
   private static final String KEY = "Idempotency-Key";
+  private static final String BACKLOG = "Usage-Telemetry-Backlog";
 
   public Payload {
     headers = List.copyOf(headers);
@@ -60,6 +62,17 @@ public record Payload(
    */
   public static Payload of(
       Settings settings, Consent.Granted consent, String profile, Instant time, String message) {
+    return of(settings, consent, profile, time, message, UUID.randomUUID());
+  }
+
+  /** Wraps a message that already has an idempotency key, as one from a ledger has. */
+  public static Payload of(
+      Settings settings,
+      Consent.Granted consent,
+      String profile,
+      Instant time,
+      String message,
+      UUID key) {
     if (!profile.matches("[a-z][a-z0-9-]*")) {
       throw new IllegalArgumentException("not the id of a profile");
     }
@@ -68,15 +81,22 @@ public record Payload(
         consent.hasPolicyEndpoint()
             ? settings.policy().map(Policy::headers).orElse(List.of())
             : settings.headers();
-    var key = UUID.randomUUID();
     var json =
         switch (format) {
           case JSON -> MessageJson.compact(message);
           case OTLP ->
               MessageJson.written(out -> OtlpRecord.write(EVENT, profile, key, time, message, out));
-          case CLOUDEVENTS -> MessageJson.written(out -> writeCloudEvent(profile, message, out));
+          case CLOUDEVENTS ->
+              MessageJson.written(out -> writeCloudEvent(profile, key, message, out));
         };
     return new Payload(format, profile, json, headers, key, false, null);
+  }
+
+  /** Returns a copy that marks a ledger's message as one of the server with this random number. */
+  public Payload inBacklogOf(UUID server) {
+    var all = new ArrayList<>(headers);
+    all.add(new HeaderField(BACKLOG, server.toString()));
+    return new Payload(format, product, json, all, key, asksForNotices, service);
   }
 
   public Payload askingForNotices() {
@@ -92,10 +112,10 @@ public record Payload(
     return new Payload(format, product, json, headers, key, asksForNotices, label);
   }
 
-  private static void writeCloudEvent(String profile, String message, JsonGenerator out) {
+  private static void writeCloudEvent(String profile, UUID key, String message, JsonGenerator out) {
     out.writeStartObject();
     out.writeStringProperty("specversion", "1.0");
-    out.writeStringProperty("id", UUID.randomUUID().toString());
+    out.writeStringProperty("id", key.toString());
     out.writeStringProperty("source", "/usage-telemetry/" + profile);
     out.writeStringProperty("type", EVENT);
     out.writeStringProperty("datacontenttype", "application/json");

@@ -89,7 +89,7 @@ public final class Transmission {
 
   private synchronized Outcome attempt(Endpoint endpoint, Request request) {
     if (stuck != null && stuck.isAlive()) {
-      return new Outcome.Failed(Failure.of(Kind.LOOKUP_STILL_RUNNING));
+      return new Outcome.Failed(Failure.of(Kind.LOOKUP_STILL_RUNNING), false);
     }
     Exchange exchange =
         new Exchange(

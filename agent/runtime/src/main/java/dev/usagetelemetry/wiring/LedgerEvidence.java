@@ -4,6 +4,7 @@ import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.ledger.Entry;
 import dev.usagetelemetry.ledger.Ledger;
 import dev.usagetelemetry.ledger.LedgerRecorder;
+import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.schedule.CycleListener;
 import java.io.File;
@@ -35,6 +36,7 @@ final class LedgerEvidence {
         consent.describe(),
         fields,
         consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
+        consent.limits().endpoints().stream().map(Endpoint::toString).sorted().toList(),
         List.copyOf(optOuts));
   }
 }

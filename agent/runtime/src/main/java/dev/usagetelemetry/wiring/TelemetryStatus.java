@@ -99,7 +99,7 @@ public final class TelemetryStatus implements TelemetryMXBean, CycleListener {
 
   @Override
   public void retrying(Report report, String reason, Duration delay) {
-    var failed = new CycleOutcome(CycleOutcome.Kind.FAILED, reason);
+    var failed = new CycleOutcome(CycleOutcome.Kind.FAILED, reason, true);
     last = new LastMessage(report, failed, now(), now().plusSeconds(delay.toSeconds()));
   }
 

@@ -65,7 +65,7 @@ class ConsentTest {
 
   @Test
   void without_an_endpoint_there_is_nothing_to_consent_to_but_an_opt_out_still_counts() {
-    assertThat(Decisions.of(Map.of(), "")).isEqualTo(new Consent.NoEndpoint());
+    assertThat(Decisions.of(Map.of(), "")).isInstanceOf(Consent.NoEndpoint.class);
     assertThat(Decisions.of(Map.of(VARIABLE, "true"), "")).isInstanceOf(Consent.OptedOut.class);
   }
 

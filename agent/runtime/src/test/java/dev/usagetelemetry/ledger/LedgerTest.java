@@ -53,13 +53,15 @@ class LedgerTest {
 
   private static final Consent.Granted GRANTED = Decisions.grantedTo("https://example.org/t");
 
+  private static final UUID KEY = UUID.fromString("0b6f3c1e-5d2a-4f7b-9c44-7e1a2d9b8f30");
+  private static final CycleOutcome SENT = new CycleOutcome(CycleOutcome.Kind.SENT);
   private static final long FULL = 8L << 20;
 
   @TempDir Path folder;
 
   @Test
   void a_later_start_remembers_a_notice() throws Exception {
-    var notice = "\"Müller\" 1.10 is available";
+    var notice = "\"Åke Müller\" 1.10 is available";
     var first = listener(file());
     assertThat(first.remembers(notice)).isFalse();
     first.noticed(notice);
@@ -74,8 +76,8 @@ class LedgerTest {
   @Test
   void writes_a_line_before_and_after_sending_a_message() throws Exception {
     var listener = listener(file());
-    listener.sending(REPORT, GRANTED);
-    listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.FAILED, "status 500"), GRANTED);
+    listener.sending(REPORT, GRANTED, KEY);
+    listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.FAILED, "status 500", true), GRANTED);
 
     var lines = Files.readAllLines(file());
     assertThat(lines).hasSize(2);
@@ -88,6 +90,8 @@ class LedgerTest {
     assertThat(before.at("/optOuts/0").asString()).isEqualTo("KAFKA_TELEMETRY_OPTOUT");
     assertThat(before.has("outcome")).isFalse();
     assertThat(after.at("/outcome").asString()).isEqualTo("failed: status 500");
+    assertThat(after.at("/delivery").asString()).isEqualTo("possibly left");
+    assertThat(before.at("/id").asString()).isEqualTo(KEY.toString());
     assertThat(after.at("/id")).isEqualTo(before.at("/id"));
     assertThat(after.has("message")).isFalse();
   }
@@ -102,6 +106,7 @@ class LedgerTest {
 
     assertThat(Files.readString(file()))
         .contains("\"message\":{\"version\":\"4.4.0\"},\"outcome\":\"not sent: opted out\"")
+        .contains("\"delivery\":\"never left\"")
         .endsWith("\"before\":\"" + "0".repeat(64) + "\"}\n");
   }
 
@@ -113,7 +118,7 @@ class LedgerTest {
     assertThat(files.oldestFirst()).hasSizeBetween(4, 10);
     var before = Entry.NO_PREVIOUS_HASH;
     var number = 0;
-    for (var line : files.lines()) {
+    for (var line : lines()) {
       assertThat(line.text()).startsWith("{\"n\":" + ++number + ",").endsWith(before + "\"}");
       before = line.hash();
     }
@@ -124,7 +129,7 @@ class LedgerTest {
   void keeps_only_the_ten_newest_files() throws Exception {
     append(30, 1);
     assertThat(new LedgerFiles(file()).oldestFirst()).hasSize(10);
-    assertThat(new LedgerFiles(file()).lines().get(0).number()).isEqualTo(21);
+    assertThat(lines().get(0).number()).isEqualTo(21);
     assertThat(problem(1)).isEmpty();
   }
 
@@ -175,7 +180,7 @@ class LedgerTest {
     }
     writers.forEach(CompletableFuture::join);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(new LedgerFiles(file()).lines()).hasSize(40);
+    assertThat(lines()).hasSize(40);
   }
 
   @Test
@@ -195,7 +200,7 @@ class LedgerTest {
     var output = new String(other.getInputStream().readAllBytes(), UTF_8);
     assertThat(other.waitFor()).as(output).isZero();
     assertThat(problem(FULL)).isEmpty();
-    assertThat(new LedgerFiles(file()).lines()).hasSize(2 * Writer.ENTRIES);
+    assertThat(lines()).hasSize(2 * Writer.ENTRIES);
   }
 
   /** Another process with the same ledger. */
@@ -226,10 +231,8 @@ class LedgerTest {
     assertThat(problem(FULL)).isEmpty();
     append(2, FULL);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(proof(FULL).cutShort()).containsExactly(2);
-    assertThat(new LedgerFiles(file()).lines())
-        .extracting("number")
-        .containsExactly(1L, 0L, 2L, 3L);
+    assertThat(proof(FULL).cutShort()).containsExactly(2L);
+    assertThat(lines()).extracting("number").containsExactly(1L, 0L, 2L, 3L);
 
     var lines = Files.readAllLines(file());
     lines.set(1, lines.get(1) + " ");
@@ -243,7 +246,7 @@ class LedgerTest {
     Files.write(file(), new byte[300], APPEND);
     append(1, FULL);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(proof(FULL).cutShort()).containsExactly(2);
+    assertThat(proof(FULL).cutShort()).containsExactly(2L);
   }
 
   @Test
@@ -251,7 +254,7 @@ class LedgerTest {
     Files.writeString(file(), "{\"n\":1,\"time\":\"2026-11-2");
     append(1, FULL);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(proof(FULL).cutShort()).containsExactly(1);
+    assertThat(proof(FULL).cutShort()).containsExactly(1L);
   }
 
   @ParameterizedTest
@@ -273,7 +276,7 @@ class LedgerTest {
     var lines = Files.readAllLines(file());
 
     Files.writeString(file(), String.join("\r\n", lines) + "\r\n");
-    assertThat(problem(FULL)).isEqualTo("line 1 is not a line of a ledger");
+    assertThat(problem(FULL)).startsWith("line 1 has a Windows line end");
 
     writeLines(file(), lines.stream().map(line -> line.substring(0, 100)).toList());
     assertThat(problem(FULL)).isEqualTo("line 2 is not a line of a ledger");
@@ -281,7 +284,7 @@ class LedgerTest {
     var oneCut = new ArrayList<>(lines);
     oneCut.set(2, lines.get(2).substring(0, 100));
     writeLines(file(), oneCut);
-    assertThat(problem(FULL)).isEqualTo("line 3 is not a line of a ledger");
+    assertThat(problem(FULL)).isEqualTo("entry 2 is followed by entry 4");
   }
 
   @Test
@@ -356,7 +359,7 @@ class LedgerTest {
     assertThat(file()).isSymbolicLink();
     assertThat(disk.toFile().list())
         .containsExactlyInAnyOrder("kept.json", "kept.json.1", "kept.json.2", "kept.json.lock");
-    assertThat(new LedgerFiles(file()).lines()).hasSize(3);
+    assertThat(lines()).hasSize(3);
   }
 
   @Test
@@ -409,8 +412,7 @@ class LedgerTest {
       var message = begun.substring(0, begun.length() - 1) + "}}";
       ledger(FULL)
           .append(
-              new Entry(
-                  NOW, UUID.randomUUID(), "kafka", message, Map.of(), "sent", null, List.of()));
+              new Entry(NOW, UUID.randomUUID(), "kafka", message, Map.of(), SENT, null, List.of()));
       append(1, FULL);
     }
     assertThat(problem(FULL)).isEmpty();
@@ -420,12 +422,12 @@ class LedgerTest {
   private void assertLeftAlone() {
     var listener = listener(file());
     assertNotRecorded(listener, "the file is not a ledger");
-    listener.sending(REPORT, GRANTED);
+    listener.sending(REPORT, GRANTED, KEY);
     listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED);
   }
 
   private static void assertNotRecorded(LedgerRecorder listener, String why) {
-    listener.sending(REPORT, GRANTED);
+    listener.sending(REPORT, GRANTED, KEY);
     assertThatExceptionOfType(NotRecorded.class)
         .isThrownBy(() -> listener.ended(REPORT, new CycleOutcome(CycleOutcome.Kind.SENT), GRANTED))
         .withMessage(why);
@@ -447,7 +449,15 @@ class LedgerTest {
 
   private LedgerProof proof(long full) throws IOException {
     var files = new LedgerFiles(file(), full);
-    return LedgerProof.of(files.lines(), files.mayHaveLostOlder());
+    var proof = new LedgerProof(files.mayHaveLostOlder());
+    files.read(line -> proof.follow(line).isEmpty());
+    return proof;
+  }
+
+  private List<LedgerLine> lines() throws IOException {
+    var lines = new ArrayList<LedgerLine>();
+    new LedgerFiles(file()).read(lines::add);
+    return lines;
   }
 
   private String problem(long full) throws IOException {
@@ -465,7 +475,7 @@ class LedgerTest {
 
   private static Evidence evidence(Consent consent) {
     return new Evidence(
-        consent.describe(), "0123456789abcdef", "", List.of("KAFKA_TELEMETRY_OPTOUT"));
+        consent.describe(), "0123456789abcdef", "", List.of(), List.of("KAFKA_TELEMETRY_OPTOUT"));
   }
 
   private static Entry entry() {
@@ -475,7 +485,7 @@ class LedgerTest {
         "kafka",
         "{\"version\":\"4.4.0\"}",
         Map.of(),
-        "sent",
+        SENT,
         null,
         List.of());
   }

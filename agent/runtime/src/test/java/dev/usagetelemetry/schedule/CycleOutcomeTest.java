@@ -13,6 +13,7 @@ class CycleOutcomeTest {
   @CsvSource({
     "SENT, sent",
     "FAILED, failed",
+    "ABANDONED, abandoned",
     "STOPPED, not sent: the server stopped",
     "NOT_SHOWN, not sent: it could not be shown",
     "OPTED_OUT, not sent: opted out",
@@ -24,7 +25,7 @@ class CycleOutcomeTest {
   void has_the_token_of_released_ledgers_whatever_the_reason_says(Kind kind, String stored) {
     assertThat(new CycleOutcome(kind)).hasToString(stored);
     assertThat(CycleOutcome.kindOf(stored)).contains(kind);
-    assertThat(CycleOutcome.kindOf(new CycleOutcome(kind, "sent, in other words").toString()))
+    assertThat(CycleOutcome.kindOf(new CycleOutcome(kind, "sent, in other words", true).toString()))
         .contains(kind);
   }
 

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -69,7 +70,7 @@ class TelemetryLoopTest {
           false);
   private static final Outcome DELIVERED = new Outcome.Delivered();
   private static final Outcome STATUS_500 =
-      new Outcome.Failed(Failure.of(Failure.Kind.STATUS, 500));
+      new Outcome.Failed(Failure.of(Failure.Kind.STATUS, 500), true);
 
   private final SimulatedTicker ticker = new SimulatedTicker();
   private final List<String> log = new ArrayList<>();
@@ -109,7 +110,7 @@ class TelemetryLoopTest {
   private final CycleListener listener =
       new CycleListener() {
         @Override
-        public void sending(Report report, Consent.Granted consent) {
+        public void sending(Report report, Consent.Granted consent, UUID key) {
           account.add("sending");
         }
 
@@ -408,7 +409,7 @@ class TelemetryLoopTest {
   @Test
   void logs_and_records_a_message_that_may_not_be_sent() {
     run(consent(Map.of("DO_NOT_TRACK", "1"), true), Duration.ofHours(2));
-    run(new Consent.NoEndpoint(), Duration.ofHours(3));
+    run(new Consent.NoEndpoint(null, null, null), Duration.ofHours(3));
     run(new Consent.Forbidden(), Duration.ofHours(4));
 
     assertThat(sent).isEmpty();
@@ -523,6 +524,30 @@ class TelemetryLoopTest {
                 + " environment variable DO_NOT_TRACK");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # the first attempt | what comes before the third | the outcome
+          true  | stop   | failed: no connection
+          true  | optout | abandoned: no connection, then opted out
+          false | stop   | not sent: the server stopped
+          false | optout | not sent: opted out
+          """)
+  void says_not_sent_only_if_no_attempt_may_have_left(
+      boolean firstHasLeft, String end, String outcome) {
+    var refused = new Outcome.Failed(Failure.of(Failure.Kind.NO_CONNECTION), false);
+    answers.addAll(List.of(firstHasLeft ? STATUS_500 : refused, refused));
+    ticker.at(
+        HOUR.plusMinutes(3), end.equals("stop") ? () -> loop.serverStopped() : this::runOptOut);
+
+    run(Duration.ofHours(2));
+
+    assertThat(sent).hasSize(2);
+    assertThat(account).last().isEqualTo(outcome);
+  }
+
   @Test
   void logs_the_command_optout_once_without_waiting_for_a_message() {
     var line = LogLine.STOPPED_BY_COMMAND.with().toString();
@@ -577,7 +602,11 @@ class TelemetryLoopTest {
 
   /** The times are before the first message, before its retry, and between two messages. */
   @ParameterizedTest
-  @CsvSource({"PT5M, ''", "PT1H1S, not sent: forbidden by policy", "PT90M, sent"})
+  @CsvSource({
+    "PT5M, ''",
+    "PT1H1S, 'abandoned: status 500, then forbidden by policy'",
+    "PT90M, sent"
+  })
   void after_mode_off_it_logs_one_line_and_then_nothing(Duration time, String lastOutcome) {
     hasMarks = true;
     answers.add(STATUS_500);
@@ -607,7 +636,7 @@ class TelemetryLoopTest {
     run(Duration.ofHours(2));
 
     assertThat(sent).containsExactly(HOUR);
-    assertThat(account).endsWith("not sent: forbidden by policy");
+    assertThat(account).endsWith("abandoned: status 500, then forbidden by policy");
   }
 
   @Test

@@ -28,7 +28,7 @@ class FailureTest {
           """)
   void its_kind_and_status_say_whether_other_messages_would_fail(
       Kind kind, int status, boolean concernsAll, String words) {
-    var failed = new Outcome.Failed(new Failure(kind, status, "SocketException"));
+    var failed = new Outcome.Failed(new Failure(kind, status, "SocketException"), true);
     assertThat(failed.concernsAllMessages()).isEqualTo(concernsAll);
     assertThat(failed.reason()).isEqualTo(words);
   }

@@ -67,7 +67,12 @@ record Sending(Duration atMost, ProxySettings proxies, Tls tls, Payload payload)
   }
 
   static Outcome failed(Failure failure) {
-    return new Outcome.Failed(failure);
+    return new Outcome.Failed(failure, true);
+  }
+
+  /** A failure before any byte of the request was written. */
+  static Outcome neverLeft(Kind kind) {
+    return new Outcome.Failed(Failure.of(kind), false);
   }
 
   /** A failure after which another attempt would fail, too. */

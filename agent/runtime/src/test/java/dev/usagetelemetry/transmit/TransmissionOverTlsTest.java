@@ -44,7 +44,8 @@ class TransmissionOverTlsTest {
       assertThat(trusting.to(here.urlOverTls())).isEqualTo(DELIVERED);
       assertThat(Sending.MESSAGE.trusting(TestTls.ELSEWHERE).to(other.urlOverTls()))
           .satisfies(TransmissionOverTlsTest::assertIsForAnotherHost);
-      assertThat(trusting.to(plain.urlOverTls())).isEqualTo(Sending.failed(Kind.HANDSHAKE_FAILED));
+      assertThat(trusting.to(plain.urlOverTls()))
+          .isEqualTo(Sending.neverLeft(Kind.HANDSHAKE_FAILED));
     }
   }
 
@@ -57,7 +58,7 @@ class TransmissionOverTlsTest {
     ProxySelector.setDefault(new ProxySettingsTest.OfTheServer());
     try (var here = overTls(TestTls.HERE)) {
       assertThat(Sending.MESSAGE.to(here.urlOverTls()))
-          .isEqualTo(Sending.failed(Kind.CERTIFICATE_NOT_TRUSTED));
+          .isEqualTo(Sending.neverLeft(Kind.CERTIFICATE_NOT_TRUSTED));
     } finally {
       SSLContext.setDefault(context);
       ProxySelector.setDefault(proxies);
@@ -95,7 +96,7 @@ class TransmissionOverTlsTest {
     for (var answer : answers.entrySet()) {
       try (var proxy = ScriptedServer.answering(answer.getKey())) {
         assertThat(Sending.MESSAGE.through("HTTPS_PROXY", "127.0.0.1:" + proxy.port()).to(FAR_AWAY))
-            .isEqualTo(Sending.failed(answer.getValue()));
+            .isEqualTo(new Outcome.Failed(answer.getValue(), false));
       }
     }
   }
@@ -104,7 +105,7 @@ class TransmissionOverTlsTest {
   void does_not_bypass_an_unusable_proxy_setting_even_for_a_local_endpoint() throws Exception {
     try (var server = ScriptedServer.answering(OK)) {
       assertThat(Sending.MESSAGE.through("ALL_PROXY", "socks5://127.0.0.1:1").to(server.url()))
-          .isEqualTo(Sending.failed(Kind.PROXY_UNUSABLE));
+          .isEqualTo(Sending.neverLeft(Kind.PROXY_UNUSABLE));
       assertThat(server.connections).isEmpty();
     }
   }
@@ -183,7 +184,7 @@ class TransmissionOverTlsTest {
         "javax.net.ssl.trustStore", TestTls.trustStore(folder, TestTls.HERE).toString());
     try (var server = overTls(TestTls.HERE)) {
       assertThat(Sending.MESSAGE.to(server.urlOverTls()))
-          .isEqualTo(Sending.failed(Kind.NO_TRUSTED_CERTIFICATES));
+          .isEqualTo(Sending.neverLeft(Kind.NO_TRUSTED_CERTIFICATES));
     }
   }
 

@@ -37,15 +37,15 @@ class UnreliableEndpointTest {
       bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
       assertThat(Sending.MESSAGE.to("http://127.0.0.1:" + bound.getLocalPort() + "/"))
-          .isEqualTo(Sending.failed(Kind.NO_CONNECTION));
+          .isEqualTo(Sending.neverLeft(Kind.NO_CONNECTION));
     }
   }
 
   @Test
   void gives_up_if_the_endpoint_or_its_tls_handshake_hangs() throws Exception {
     try (var hanging = hanging()) {
-      assertGivenUpAfter(500, hanging.url());
-      assertGivenUpAfter(500, hanging.urlOverTls());
+      assertGivenUpAfter(500, hanging.url(), true);
+      assertGivenUpAfter(500, hanging.urlOverTls(), false);
     }
   }
 
@@ -61,7 +61,7 @@ class UnreliableEndpointTest {
                 Thread.sleep(100);
               }
             })) {
-      assertGivenUpAfter(500, dripping.url());
+      assertGivenUpAfter(500, dripping.url(), true);
     }
   }
 
@@ -75,7 +75,7 @@ class UnreliableEndpointTest {
         var one = new Socket(first, full.getLocalPort());
         var two = new Socket(first, full.getLocalPort())) {
       assertThat(two.getPort()).as("its queue is full now").isEqualTo(one.getPort());
-      assertGivenUpAfter(250, "http://127.0.0.2:" + full.getLocalPort() + "/");
+      assertGivenUpAfter(250, "http://127.0.0.2:" + full.getLocalPort() + "/", false);
 
       var connector =
           new Connector(
@@ -106,9 +106,9 @@ class UnreliableEndpointTest {
       var consent = Decisions.grantedTo("https://192.0.2.1/");
 
       assertThat(transmission.send(consent, Sending.BRIEFLY.payload()))
-          .isEqualTo(Sending.failed(Kind.TIMED_OUT));
+          .isEqualTo(Sending.neverLeft(Kind.TIMED_OUT));
       assertThat(transmission.send(consent, Sending.BRIEFLY.payload()))
-          .isEqualTo(Sending.failed(Kind.LOOKUP_STILL_RUNNING));
+          .isEqualTo(Sending.neverLeft(Kind.LOOKUP_STILL_RUNNING));
       assertThat(Sending.agentThreads()).hasSize(1);
     } finally {
       resolver.complete(null);
@@ -126,12 +126,13 @@ class UnreliableEndpointTest {
   }
 
   /** No attempt may end early. A busy machine can delay an attempt, so one in time is enough. */
-  private static void assertGivenUpAfter(long millis, String url) {
+  private static void assertGivenUpAfter(long millis, String url, boolean mayHaveLeft) {
     Wait.patiently()
         .until(
             () -> {
               var before = System.nanoTime();
-              assertThat(Sending.BRIEFLY.to(url)).isEqualTo(Sending.failed(Kind.TIMED_OUT));
+              assertThat(Sending.BRIEFLY.to(url))
+                  .isEqualTo(new Outcome.Failed(Failure.of(Kind.TIMED_OUT), mayHaveLeft));
               var took = Duration.ofNanos(System.nanoTime() - before);
               assertThat(took).isGreaterThanOrEqualTo(Duration.ofMillis(millis));
               return took;

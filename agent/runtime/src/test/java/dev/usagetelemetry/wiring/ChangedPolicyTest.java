@@ -73,9 +73,19 @@ class ChangedPolicyTest {
     start("mode=allow sections=version,environment");
     policy("mode=allow sections=version,topics");
 
-    assertThat(consent().covers("version")).isTrue();
-    assertThat(consent().covers("environment.coreCount")).isFalse();
-    assertThat(consent().covers("topics.count")).isFalse();
+    assertThat(consent().limits().covers("version")).isTrue();
+    assertThat(consent().limits().covers("environment.coreCount")).isFalse();
+    assertThat(consent().limits().covers("topics.count")).isFalse();
+  }
+
+  @Test
+  void a_message_may_later_go_only_to_the_endpoints_of_both_policies() throws Exception {
+    start("mode=allow endpoints=" + VENDOR + "," + OWN + ",https://first.example/");
+    policy("mode=allow endpoints=" + VENDOR + "," + OWN + ",https://second.example/");
+
+    assertThat(consent().limits().endpoints())
+        .map(Object::toString)
+        .containsExactlyInAnyOrder(VENDOR, OWN);
   }
 
   @Test

@@ -133,12 +133,16 @@ class ConsentTableTest {
       var consent = agent.consentFor(agent.profiles().header(PROFILE));
       assertThat(consent.getClass()).as(row.toString()).isEqualTo(expected(row));
       var words = Jvm.disclosure(agent, consent, PROFILE);
-      if (consent instanceof Consent.Granted granted) {
-        may++;
+      if (consent instanceof Consent.Granted || consent instanceof Consent.NoEndpoint) {
+        // A ledger's copy of a message without an endpoint may be sent later.
+        var allowed = consent.limits();
         var asked = row.asks() != Asks.NOBODY || row.rule() == Rule.OPT_IN;
         var fewer = asked && row.yes() == Yes.TO_EARLIER_FIELDS && row.rule() != Rule.REDIRECT;
-        assertThat(granted.covers("topics.count")).as(row.toString()).isEqualTo(!fewer);
-        assertThat(granted.covers("cluster.nodeState")).as(row.toString()).isTrue();
+        assertThat(allowed.covers("topics.count")).as(row.toString()).isEqualTo(!fewer);
+        assertThat(allowed.covers("cluster.nodeState")).as(row.toString()).isTrue();
+      }
+      if (consent instanceof Consent.Granted) {
+        may++;
         assertThat(words).as(row.toString()).doesNotContainIgnoringCase("nothing is sent");
       } else {
         assertThat(words).as(row.toString()).containsIgnoringCase("nothing is sent");

@@ -95,7 +95,9 @@ class DisclosedWordsTest {
             }
             """);
 
-    assertThat(Jvm.disclosure(jvm.agentWith(component), new Consent.NoEndpoint(), "tomcat"))
+    assertThat(
+            Jvm.disclosure(
+                jvm.agentWith(component), new Consent.NoEndpoint(null, null, null), "tomcat"))
         .contains("its ids change at each start.");
   }
 

@@ -1,7 +1,10 @@
 package dev.usagetelemetry.cli;
 
 import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
 import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,27 +30,33 @@ public final class Documents {
    * as HTML for {@code .html}, as Markdown for {@code .md}, and otherwise as in a JSON string.
    */
   public static String write(String name, Object values) {
+    var text = new StringWriter();
+    write(name, values, text);
+    return text.toString();
+  }
+
+  /** Fills in a template as {@link #write(String, Object)} does, without holding the result. */
+  public static void write(String name, Object values, Writer out) {
     Mustache.Escaper escape =
         switch (name.substring(name.indexOf('.'))) {
           case ".html" -> Documents::html;
           case ".md" -> Documents::markdown;
           default -> Documents::json;
         };
-    return fill(read(name), escape, values);
+    compile(read(name), escape).execute(values, out);
   }
 
   /**
-   * Fills in a template's text. An unknown variable or section is an error, so that typos are
+   * Compiles a template's text. An unknown variable or section is an error, so that typos are
    * noticed.
    */
-  static String fill(String template, Mustache.Escaper escape, Object values) {
+  static Template compile(String template, Mustache.Escaper escape) {
     return Mustache.compiler()
         .withEscaper(escape)
         .withLoader(name -> new StringReader(read(name)))
         .strictSections(true)
         .emptyStringIsFalse(true)
-        .compile(template)
-        .execute(values);
+        .compile(template);
   }
 
   public static String read(String name) {

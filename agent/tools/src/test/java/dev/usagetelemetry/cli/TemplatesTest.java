@@ -42,11 +42,13 @@ class TemplatesTest {
 
   @Test
   void a_value_is_never_read_as_a_template() {
-    assertThat(Documents.fill("{{a}} {{{a}}}", text -> text, Map.of("a", "{{>page.css}} $1")))
+    assertThat(
+            Documents.compile("{{a}} {{{a}}}", text -> text)
+                .execute(Map.of("a", "{{>page.css}} $1")))
         .isEqualTo("{{>page.css}} $1 {{>page.css}} $1");
   }
 
   private static String fill(String template) {
-    return Documents.fill(template, text -> text.replace('&', '+'), VALUES);
+    return Documents.compile(template, text -> text.replace('&', '+')).execute(VALUES);
   }
 }

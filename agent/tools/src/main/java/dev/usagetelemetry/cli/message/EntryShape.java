@@ -4,8 +4,13 @@ import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.profile.ShownText;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Validates the JSON of a ledger entry, because somebody may have forged the line. Each member must
@@ -15,9 +20,25 @@ final class EntryShape {
 
   private static final Pattern PROFILE = Pattern.compile("[a-z][a-z0-9-]{0,39}");
 
+  /** Limits the memory for one line. The largest message has a few thousand tokens. */
+  private static final JsonMapper READER =
+      new JsonMapper(
+          JsonFactory.builder()
+              .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(100_000).build())
+              .build());
+
   private EntryShape() {}
 
-  static boolean fits(JsonNode entry) {
+  /** Parses a line; empty if it is not an entry as the agent writes it. */
+  static Optional<JsonNode> parse(String line) {
+    try {
+      return Optional.of(READER.readTree(line)).filter(EntryShape::fits);
+    } catch (JacksonException noJson) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean fits(JsonNode entry) {
     return isTime(entry.path("time"))
         && StringShape.UUID.fits(entry.path("id").asString(""))
         && PROFILE.matcher(entry.path("profile").asString("")).matches()
@@ -25,6 +46,7 @@ final class EntryShape {
         && isAbsentOr(entry.path("outcome").isString(), entry.path("outcome"))
         && isAbsentOr(entry.path("fields").isString(), entry.path("fields"))
         && isAbsentOr(hasTexts(entry.path("optOuts")), entry.path("optOuts"))
+        && isAbsentOr(hasTexts(entry.path("allowedEndpoints")), entry.path("allowedEndpoints"))
         && hasValues(entry.path("message"))
         && canBeShown(entry);
   }

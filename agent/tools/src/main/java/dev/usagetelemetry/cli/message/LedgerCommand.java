@@ -1,16 +1,19 @@
 package dev.usagetelemetry.cli.message;
 
 import dev.usagetelemetry.cli.Command;
+import dev.usagetelemetry.cli.Documents;
+import dev.usagetelemetry.cli.message.LedgerReader.Findings;
 import dev.usagetelemetry.file.UnusableFile;
 import dev.usagetelemetry.ledger.LedgerFiles;
-import dev.usagetelemetry.ledger.LedgerLine;
-import dev.usagetelemetry.ledger.LedgerProof;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.settings.ProcessValues;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,7 +44,7 @@ public final class LedgerCommand extends Command {
       index = "0",
       paramLabel = "verify|show|view|send",
       description = {
-        "verify: checks that nothing was changed or removed",
+        "verify: checks that no line before the last was changed or removed",
         "show: prints every message with its time and outcome",
         "view: prints an HTML page, as in: ledger view FILE > page.html",
         "send: posts the messages that could not be sent, each once"
@@ -58,7 +61,7 @@ public final class LedgerCommand extends Command {
       names = "--last",
       paramLabel = "HASH",
       description = {
-        "With verify and send: the hash of the last line, as printed by an earlier verify. If no"
+        "With verify, show, view and send: the hash of the last line, as printed by an earlier verify. If no"
             + " line has it, the ledger was cut off or rewritten."
       })
   private @Nullable String last;
@@ -78,26 +81,37 @@ public final class LedgerCommand extends Command {
     if (files.oldestFirst().isEmpty()) {
       throw new Failed("no such ledger: " + file);
     }
-    var lines = lines(files);
-    var proof = LedgerProof.of(lines, files.mayHaveLostOlder());
-    return switch (action) {
-      case VERIFY -> verify(proof, lines);
-      case SHOW -> show(LedgerMessage.in(lines), proof);
-      case VIEW -> view(proof, lines);
-      case SEND -> send(files, proof, lines);
-    };
-  }
-
-  private List<LedgerLine> lines(LedgerFiles files) {
     try {
-      return files.lines();
+      return switch (action) {
+        case VERIFY -> verify(check(files));
+        case SHOW -> show(files);
+        case VIEW -> view(files);
+        case SEND -> send(files);
+      };
     } catch (UnusableFile unusable) {
       throw new Failed("the ledger " + file + " " + unusable.problem(), unusable);
+    } catch (UncheckedIOException wrapped) {
+      throw wrapped.getCause();
     }
   }
 
-  private int verify(LedgerProof proof, List<LedgerLine> lines) {
-    var problem = problem(proof, lines);
+  /** Checks the ledger, and fails if a line seems to be an entry but has been forged. */
+  private Findings check(LedgerFiles files) throws IOException {
+    var findings = LedgerReader.read(files, last, batch -> {}, batch -> {});
+    if (findings.proof().problem().isEmpty()) {
+      requireReadable(findings);
+    }
+    return findings;
+  }
+
+  private static void requireReadable(Findings findings) {
+    if (!findings.unreadable().isEmpty()) {
+      throw new Failed(findings.unreadable());
+    }
+  }
+
+  private int verify(Findings findings) {
+    var proof = findings.proof();
     if (json) {
       var answer =
           JsonMapper.shared()
@@ -105,86 +119,92 @@ public final class LedgerCommand extends Command {
               .put("lines", proof.lines())
               .put("first", proof.first())
               .put("last", proof.last())
-              .put("problem", problem);
+              .put("problem", findings.problem());
       proof.cutShort().forEach(answer.putArray("cutShort")::add);
       out().println(answer.toPrettyString());
-    } else if (problem.isEmpty()) {
-      out()
-          .printf(
-              "%s lines, starting with number %s: none changed, none missing.%n",
-              proof.lines(), proof.first());
-      if (proof.first() > 1) {
-        out()
-            .printf(
-                "Earlier lines were in older files, of which the agent keeps %s.%n",
-                LedgerFiles.KEPT);
-      }
-      cutShort(proof, out());
+    } else if (findings.problem().isEmpty()) {
+      findings.checked().forEach(out()::println);
+      printWarnings(findings, out());
       out().printf("Last hash: %s%n", proof.last());
     } else {
-      out().println("The ledger is not intact: " + problem);
+      printWarnings(findings, out());
     }
-    return problem.isEmpty() ? SUCCESS : FAILURE;
+    return findings.problem().isEmpty() ? SUCCESS : FAILURE;
   }
 
-  private String problem(LedgerProof proof, List<LedgerLine> lines) {
-    if (!proof.problem().isEmpty()) {
-      return proof.problem();
-    }
-    if (last != null && lines.stream().noneMatch(line -> line.hash().equals(last))) {
-      return "no line has the hash in --last: the end was cut off or the ledger was replaced";
-    }
-    return LedgerMessage.in(lines).stream()
-        .filter(kept -> !kept.contradiction().isEmpty())
-        .map(kept -> "the lines of message " + kept.id() + " disagree: " + kept.contradiction())
-        .findFirst()
-        .orElse("");
-  }
-
-  private static void cutShort(LedgerProof proof, PrintWriter to) {
-    for (var line : proof.cutShort()) {
-      to.printf("Line %s %s.%n", line, LedgerLine.Kind.CUT_SHORT.words());
+  private static void printWarnings(Findings findings, PrintWriter to) {
+    if (findings.problem().isEmpty()) {
+      findings.cutShort().forEach(to::println);
+    } else {
+      to.println("The ledger is not intact: " + findings.problem());
     }
   }
 
-  private int show(List<LedgerMessage> messages, LedgerProof proof) {
-    for (var kept : messages) {
-      if (json) {
-        out()
-            .println(
-                JsonMapper.shared()
-                    .createObjectNode()
-                    .put("time", kept.time())
-                    .put("id", kept.id())
-                    .put("profile", kept.profile())
-                    .put("outcome", kept.outcome())
-                    .set("message", kept.message())
-                    .toString());
-      } else {
-        out().printf("%s  %s  %s%n", kept.time(), kept.profile(), kept.outcomeInWords());
-        out().println(MessageSink.indented(kept.message()) + "\n");
-      }
-    }
+  private int show(LedgerFiles files) throws IOException {
+    var findings = check(files);
+    requireReadable(findings);
+    Consumer<List<LedgerMessage>> printer =
+        batch -> {
+          var sent = new SentMessages(files.file(), batch);
+          batch.forEach(kept -> out().println(json ? asJson(kept, sent) : asText(kept, sent)));
+        };
+    LedgerReader.read(files, last, printer, printer);
     out().flush();
-    cutShort(proof, err());
+    printWarnings(findings, err());
     return SUCCESS;
   }
 
-  private int view(LedgerProof proof, List<LedgerLine> lines) {
-    out().print(LedgerPage.of(LedgerMessage.in(lines), problem(proof, lines)));
+  private static String asJson(LedgerMessage kept, SentMessages sent) {
+    var answer =
+        JsonMapper.shared()
+            .createObjectNode()
+            .put("time", kept.time().toString())
+            .put("id", kept.id())
+            .put("profile", kept.profile())
+            .put("delivery", sent.statusOf(kept).toString())
+            .put("outcome", kept.outcome())
+            .put("endpoint", kept.endpoint())
+            .put("consent", kept.consent());
+    var attempts = answer.putArray("attempts");
+    for (var each : sent.attemptsOf(kept)) {
+      attempts
+          .addObject()
+          .put("time", each.time())
+          .put("endpoint", each.endpoint())
+          .put("outcome", each.outcome())
+          .put("delivery", each.status().toString());
+    }
+    return answer.set("message", kept.message()).toString();
+  }
+
+  private static String asText(LedgerMessage kept, SentMessages sent) {
+    var text = new StringBuilder();
+    text.append("%s  %s  %s%n".formatted(kept.time(), kept.profile(), sent.statusOf(kept)));
+    for (var fact : LedgerPage.factsOf(kept, sent)) {
+      text.append("  %-12s %s%n".formatted(fact.name(), fact.text()));
+    }
+    return text + MessageSink.indented(kept.message()) + "\n";
+  }
+
+  private int view(LedgerFiles files) throws IOException {
+    var newest = new ArrayList<LedgerMessage>();
+    var findings = LedgerReader.read(files, last, batch -> {}, newest::addAll);
+    var sent = new SentMessages(files.file(), newest);
+    Documents.write("ledger.html", LedgerPage.of(findings, newest, sent), out());
     out().flush();
-    cutShort(proof, err());
+    requireReadable(findings);
+    printWarnings(findings, err());
     return SUCCESS;
   }
 
-  private int send(LedgerFiles files, LedgerProof proof, List<LedgerLine> lines)
-      throws IOException {
-    var problem = problem(proof, lines);
+  private int send(LedgerFiles files) throws IOException {
+    var problem = check(files).problem();
     if (!problem.isEmpty()) {
       throw new Failed("the ledger is not intact: " + problem);
     }
     var sending = new LedgerSending(files, endpoint(), ProcessValues.ofThisProcess(), err());
-    sending.send(LedgerMessage.in(lines));
+    LedgerReader.read(files, last, sending::send, sending::send);
+    sending.reportPause();
     out().printf("%s sent, %s could not be sent%n", sending.sent(), sending.failed());
     return sending.failed() == 0 && sending.isComplete() ? SUCCESS : FAILURE;
   }

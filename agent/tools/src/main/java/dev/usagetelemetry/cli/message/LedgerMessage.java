@@ -1,107 +1,136 @@
 package dev.usagetelemetry.cli.message;
 
-import dev.usagetelemetry.cli.Command;
-import dev.usagetelemetry.ledger.LedgerLine;
-import dev.usagetelemetry.ledger.LedgerLine.Kind;
+import dev.usagetelemetry.ledger.DeliveryStatus;
 import dev.usagetelemetry.schedule.CycleOutcome;
-import java.util.LinkedHashMap;
+import dev.usagetelemetry.schedule.CycleOutcome.Kind;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One message in a ledger. A message that the agent tries to send has two lines, one before sending
- * and one with the outcome, which are combined here.
+ * and one with the outcome, which are combined here. The first line is kept as text, which takes a
+ * fraction of the memory of its parsed form.
  *
+ * @param line the line with the message; empty if only its outcome has been read
  * @param outcome empty if the JVM ended before the outcome was known
- * @param fields the hash that names the message's set of fields; empty in older ledgers
- * @param optOuts the names of the product's opt-out variables; empty in older ledgers
- * @param contradiction how the message's lines contradict each other, or empty
+ * @param status how far the server's own attempts have brought the message
+ * @param problem what the ledger's check has found at the message's lines, or empty
  */
 record LedgerMessage(
-    String time,
     String id,
+    Instant time,
     String profile,
-    JsonNode message,
+    String line,
     String outcome,
-    String fields,
-    List<String> optOuts,
-    String contradiction) {
+    DeliveryStatus status,
+    String problem) {
 
-  private static final Set<CycleOutcome.Kind> STILL_TO_SEND =
-      Set.of(CycleOutcome.Kind.FAILED, CycleOutcome.Kind.NO_ENDPOINT, CycleOutcome.Kind.STOPPED);
+  private static final Set<Kind> STILL_TO_SEND =
+      Set.of(Kind.FAILED, Kind.NO_ENDPOINT, Kind.STOPPED);
 
   /**
-   * Returns the messages of a ledger file in order. Lines that a power loss has truncated are
-   * skipped.
-   *
-   * @throws Command.Failed if another line is not a valid entry
+   * The stored consent of a message that a policy has redirected. In entries of releases up to
+   * 1.6.1, nothing else shows that restriction.
    */
-  static List<LedgerMessage> in(List<LedgerLine> lines) {
-    Map<String, LedgerMessage> messages = new LinkedHashMap<>();
-    for (var i = 0; i < lines.size(); i++) {
-      if (lines.get(i).kind() != Kind.CUT_SHORT) {
-        var next = of(entry(lines.get(i), i + 1));
-        messages.merge(next.id(), next, LedgerMessage::merge);
-      }
-    }
-    messages.values().removeIf(kept -> kept.message().isMissingNode());
-    return List.copyOf(messages.values());
-  }
+  private static final String REDIRECTED = "to the collector of the organization's policy only";
 
-  private static JsonNode entry(LedgerLine line, int number) {
-    if (line.kind() != Kind.ENTRY) {
-      throw new Command.Failed("line " + number + " " + line.kind().words());
-    }
-    var foreign = "line " + number + " " + Kind.FOREIGN.words();
-    try {
-      var entry = JsonMapper.shared().readTree(line.text());
-      if (!EntryShape.fits(entry)) {
-        throw new Command.Failed(foreign);
-      }
-      return entry;
-    } catch (JacksonException noJson) {
-      throw new Command.Failed(foreign, noJson);
-    }
-  }
-
-  private static LedgerMessage of(JsonNode entry) {
+  static LedgerMessage of(JsonNode entry, String line) {
     return new LedgerMessage(
-        entry.at("/time").asString(""),
-        entry.at("/id").asString(""),
-        entry.at("/profile").asString(""),
-        entry.at("/message"),
-        entry.at("/outcome").asString(""),
-        entry.at("/fields").asString(""),
-        entry.at("/optOuts").valueStream().map(JsonNode::stringValue).toList(),
+        entry.path("id").asString(),
+        Instant.parse(entry.path("time").asString()),
+        entry.path("profile").asString(),
+        entry.has("message") ? line : "",
+        entry.path("outcome").asString(""),
+        statusIn(entry),
         "");
   }
 
   /**
-   * Adds the outcome from a later ledger line with the same id. A second outcome, a second message
-   * or another profile is recorded as a contradiction.
+   * Returns the status that an entry states. Releases up to 1.6.1 state none, and record only the
+   * last of their attempts, so every message that they have tried to send may have left.
    */
-  private LedgerMessage merge(LedgerMessage second) {
-    var says =
-        !outcome.isEmpty()
-            ? "it already had an outcome"
-            : second.outcome().isEmpty() || !second.message().isMissingNode()
-                ? "it was written twice"
-                : !second.profile().equals(profile) || message.isMissingNode()
-                    ? "its lines belong to two messages"
-                    : contradiction;
-    return new LedgerMessage(
-        time,
-        id,
-        profile,
-        message,
-        outcome.isEmpty() ? second.outcome() : outcome,
-        fields,
-        optOuts,
-        says);
+  private static DeliveryStatus statusIn(JsonNode entry) {
+    var kind = CycleOutcome.kindOf(entry.path("outcome").asString("")).orElse(Kind.FAILED);
+    var hadEndpoint = !entry.has("message") || !entry.path("endpoint").asString("").isEmpty();
+    var wasTried = kind == Kind.FAILED || (hadEndpoint && kind != Kind.NOT_SHOWN);
+    return DeliveryStatus.parse(entry.path("delivery").asString(""))
+        .orElse(DeliveryStatus.of(new CycleOutcome(kind, "", wasTried)));
+  }
+
+  /**
+   * Adds the outcome from a later ledger line with the same id. A second outcome, a second message
+   * or another profile is marked as a problem.
+   */
+  LedgerMessage merge(LedgerMessage second) {
+    if (!outcome.isEmpty()) {
+      return disagreeing("it already had an outcome");
+    } else if (second.outcome.isEmpty() || second.hasMessage()) {
+      return disagreeing("it was written twice");
+    } else if (!second.profile.equals(profile) || !hasMessage()) {
+      return disagreeing("its lines belong to two messages");
+    }
+    return new LedgerMessage(id, time, profile, line, second.outcome, second.status, problem);
+  }
+
+  private LedgerMessage disagreeing(String how) {
+    return marked("the lines of message " + id + " disagree: " + how);
+  }
+
+  /** Returns a copy with this problem, unless the message has one already. */
+  LedgerMessage marked(String found) {
+    return problem.isEmpty()
+        ? new LedgerMessage(id, time, profile, line, outcome, status, found)
+        : this;
+  }
+
+  private JsonNode part(String key) {
+    return JsonMapper.shared().readTree(line).path(key);
+  }
+
+  private List<String> texts(String key) {
+    return part(key).valueStream().map(JsonNode::stringValue).toList();
+  }
+
+  /** Returns false for an outcome whose message was in a file that rotation has deleted. */
+  boolean hasMessage() {
+    return !line.isEmpty();
+  }
+
+  JsonNode message() {
+    return part("message");
+  }
+
+  /** Returns the number of the entry that has the message. */
+  long number() {
+    return part("n").asLong(0);
+  }
+
+  /** Returns why the message was allowed to be sent or was not, in words. */
+  String consent() {
+    return part("consent").asString("");
+  }
+
+  /** Returns the URL to which the server was allowed to send the message, or an empty string. */
+  String endpoint() {
+    return part("endpoint").asString("");
+  }
+
+  /** Returns the only URLs to which the server's policy lets the message go; empty for any. */
+  List<String> allowedEndpoints() {
+    return consent().equals(REDIRECTED) ? List.of(endpoint()) : texts("allowedEndpoints");
+  }
+
+  /** Returns the hash that names the message's set of fields; empty in older ledgers. */
+  String fields() {
+    return part("fields").asString("");
+  }
+
+  /** Returns the names of the product's opt-out variables; empty in older ledgers. */
+  List<String> optOuts() {
+    return texts("optOuts");
   }
 
   /**
@@ -113,7 +142,15 @@ record LedgerMessage(
         || CycleOutcome.kindOf(outcome).filter(STILL_TO_SEND::contains).isPresent();
   }
 
+  /**
+   * Returns the outcome for people. Releases up to 1.6.1 wrote "not sent" even after an attempt.
+   */
   String outcomeInWords() {
-    return outcome.isEmpty() ? "unknown: the JVM ended first" : outcome;
+    if (outcome.isEmpty()) {
+      return "unknown: the JVM ended first, or is still trying";
+    }
+    return status == DeliveryStatus.NEVER_LEFT
+        ? outcome
+        : outcome.replace(CycleOutcome.NOT_SENT, "no further attempt: ");
   }
 }

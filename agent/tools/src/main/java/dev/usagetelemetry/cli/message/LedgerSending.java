@@ -10,6 +10,7 @@ import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.recognize.Profiles;
+import dev.usagetelemetry.schedule.CycleOutcome;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import dev.usagetelemetry.settings.ProcessValues;
@@ -19,33 +20,37 @@ import dev.usagetelemetry.transmit.Payload;
 import dev.usagetelemetry.transmit.Transmission;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.DateTimeException;
-import java.time.Instant;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Sends the unsent messages of a ledger, for {@code ledger send}. A file next to the ledger records
- * the sent ids, so that no message is sent twice. This machine's opt-outs and policy apply.
+ * the sent ids, so that no message is sent twice. This machine's opt-outs and policy apply, and so
+ * does the server's policy on endpoints.
  */
 final class LedgerSending {
 
-  private final SentMessages alreadySent;
+  private final Path ledger;
   private final PrintWriter err;
   private final Settings settings;
   private final ConsentState consentState;
   private final Transmission transmission;
   private int sent;
   private int failed;
+  private int postponed;
 
   /** The failure after which no more messages are tried; null until there is one. */
   private Outcome.@Nullable Failed pause;
 
   LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err)
       throws IOException {
-    this.alreadySent = SentMessages.of(ledger.file());
+    this.ledger = ledger.file();
     this.err = err;
     this.transmission = new Transmission(process::variable, SwallowedErrors.discarding());
     var withEndpoint = new WithEndpoint(process, endpoint);
@@ -64,18 +69,26 @@ final class LedgerSending {
    *
    * @throws Command.Failed if this machine does not allow sending, as after an opt-out
    */
-  void send(List<LedgerMessage> messages) throws IOException {
-    var left = 0;
-    for (var kept : messages) {
-      if (kept.mayBeSent() && !alreadySent.has(kept.id())) {
+  void send(List<LedgerMessage> messages) {
+    var record = new SentMessages(ledger, messages);
+    Predicate<LedgerMessage> isDue = kept -> kept.mayBeSent() && !record.has(kept);
+    // Send one server after the other, so that a pause splits the backlog of only one server.
+    for (var ofServer : Backlog.byServer(messages)) {
+      var server = UUID.randomUUID();
+      var isMarkable = Backlog.markable(ofServer, isDue);
+      for (var kept : ofServer.stream().filter(isDue).toList()) {
         if (pause == null) {
           Progress.show("Sending message " + (sent + failed + 1));
-          send(kept);
+          send(kept, isMarkable.test(kept) ? server : null, record);
         }
-        left += pause == null ? 0 : 1;
+        postponed += pause == null ? 0 : 1;
       }
     }
     Progress.done();
+  }
+
+  /** Says how to go on, if sending has stopped early. */
+  void reportPause() {
     if (pause != null) {
       err.printf(
           "%s. Run this command again %s: it goes on with the other %s messages.%n",
@@ -85,7 +98,7 @@ final class LedgerSending {
           pause.retryAfterSeconds().isPresent()
               ? "in " + minutes(pause.retryAfterSeconds().getAsLong())
               : "later",
-          left);
+          postponed);
     }
   }
 
@@ -94,7 +107,7 @@ final class LedgerSending {
     return minutes == 1 ? "a minute" : minutes + " minutes";
   }
 
-  private void send(LedgerMessage kept) throws IOException {
+  private void send(LedgerMessage kept, @Nullable UUID server, SentMessages record) {
     // Pass the name of the message's set of fields, because an opt-in on this machine may cover
     // only one set.
     var consent = consentState.decideForRecorded(kept.profile(), kept.optOuts(), kept::fields);
@@ -102,26 +115,40 @@ final class LedgerSending {
       throw new Command.Failed("not sent, " + consent.because() + " on this machine");
     }
     try {
+      var allowed = kept.allowedEndpoints();
+      if (!allowed.isEmpty()
+          && allowed.stream().map(Endpoint::of).noneMatch(granted.endpoint()::leadsTo)) {
+        failed(kept, "the policy of its server allows only " + String.join(" or ", allowed));
+        return;
+      }
       var leaving = permittedSections(kept.message(), granted).toString().getBytes(UTF_8);
       var message = MessageCheck.read(leaving).toString();
-      alreadySent.requireWritable();
-      var time = Instant.parse(kept.time());
-      var payload = Payload.of(settings, granted, kept.profile(), time, message);
-      if (transmission.send(granted, payload) instanceof Outcome.Failed problem) {
-        if (problem.concernsAllMessages()) {
-          pause = problem;
-        } else {
-          failed(kept, problem.failure().inDetail());
-        }
-      } else {
-        sent++;
-        alreadySent.add(kept.id());
-      }
+      var key = UUID.fromString(kept.id());
+      var payload = Payload.of(settings, granted, kept.profile(), kept.time(), message, key);
+      record.begin(kept, granted.endpoint());
+      var outcome =
+          transmission.send(granted, server == null ? payload : payload.inBacklogOf(server));
+      record.end(kept, granted.endpoint(), count(kept, outcome));
     } catch (MessageCheck.NotAMessage forged) {
       failed(kept, "not a message from the agent: " + forged.getMessage());
-    } catch (IllegalArgumentException | DateTimeException forged) {
-      failed(kept, "its time or profile is invalid");
+    } catch (IllegalArgumentException forged) {
+      failed(kept, "its profile or endpoint is invalid");
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
     }
+  }
+
+  /** Counts the outcome of a request, and returns it as a ledger stores it. */
+  private CycleOutcome count(LedgerMessage kept, Outcome outcome) {
+    if (!(outcome instanceof Outcome.Failed problem)) {
+      sent++;
+      return new CycleOutcome(CycleOutcome.Kind.SENT);
+    } else if (problem.concernsAllMessages()) {
+      pause = problem;
+    } else {
+      failed(kept, problem.failure().inDetail());
+    }
+    return new CycleOutcome(CycleOutcome.Kind.FAILED, problem.reason(), problem.mayHaveLeft());
   }
 
   private void failed(LedgerMessage kept, String why) {
@@ -132,7 +159,7 @@ final class LedgerSending {
   private static JsonNode permittedSections(JsonNode message, Consent.Granted granted) {
     var leaving = JsonNodeFactory.instance.objectNode();
     for (var part : message.properties()) {
-      if (granted.covers(part.getKey())) {
+      if (granted.limits().covers(part.getKey())) {
         leaving.set(part.getKey(), part.getValue());
       }
     }

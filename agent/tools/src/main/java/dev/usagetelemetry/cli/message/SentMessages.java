@@ -4,73 +4,203 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.usagetelemetry.cli.Command;
-import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.Presence;
+import dev.usagetelemetry.file.StreamedFile;
 import dev.usagetelemetry.file.UnusableFile;
+import dev.usagetelemetry.ledger.DeliveryStatus;
+import dev.usagetelemetry.ledger.LedgerLine;
+import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.StringShape;
+import dev.usagetelemetry.schedule.CycleOutcome;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The file {@code LEDGER.sent}, which lists the id of each message that {@code ledger send} has
- * sent, one per line. If it has any other content, nothing is sent, because it is then unknown what
- * was sent before.
+ * What {@code ledger send} has done with some messages of a ledger, from two files next to it.
+ * {@code LEDGER.sent} lists the ids of the delivered messages, one per line, and earlier releases
+ * refuse anything else in it. {@code LEDGER.attempts} has a JSON line before and after each
+ * request, so that a command that is killed leaves a trace.
  */
 final class SentMessages {
 
-  /** The largest file that is read, which is enough for a million ids. */
-  private static final int MAX_FILE_BYTES = 64 * 1024 * 1024;
+  private static final String ATTEMPT_PREFIX = "{\"id\":\"";
+  private static final int MAX_HELD_BYTES = 16 * 1024 * 1024;
+  private static final int BYTES_OF_AN_ATTEMPT = 200;
 
-  private final Path file;
-  private final Set<String> ids;
-  private String missingNewline;
+  private final Path sentFile;
+  private final Path attemptsFile;
+  private final Set<String> wanted;
+  private final Set<String> sent = new HashSet<>();
 
-  private SentMessages(Path file, String text) {
-    this.file = file;
-    this.ids = new HashSet<>(text.lines().toList());
-    // An editor may have removed the final line break, which the next id needs.
-    this.missingNewline = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
-  }
+  /** For each message, the attempt that has come farthest at each endpoint. */
+  private final Map<String, List<Attempt>> attempts = new HashMap<>();
+
+  /** The files whose last line lacks its line end, as after an editor or a power loss. */
+  private final Set<Path> unclosed = new HashSet<>();
+
+  /** The last line that was read, if it was written before a request. */
+  private @Nullable JsonNode begun;
+
+  private long heldBytes;
 
   /**
-   * Reads the sent ids of a ledger. A missing file means that nothing was sent yet.
+   * Reads what was done with these messages. A missing file means that nothing was done yet.
    *
    * @param ledger the ledger's newest file
-   * @throws Command.Failed if the file has anything but message ids
+   * @throws Command.Failed if a file has other content, since it is then unknown what has left
    */
-  static SentMessages of(Path ledger) {
-    var file = ledger.resolveSibling(ledger.getFileName() + ".sent");
-    try {
-      var isThere = Presence.of(file.toFile()) != Presence.NOT_THERE;
-      var sent =
-          new SentMessages(file, isThere ? NamedFile.text(file.toFile(), MAX_FILE_BYTES) : "");
-      if (!sent.ids.stream().allMatch(StringShape.UUID::fits)) {
-        throw new UnusableFile("contains something other than message ids");
-      }
-      return sent;
-    } catch (UnusableFile unusable) {
-      throw new Command.Failed("the file " + file + " " + unusable.problem(), unusable);
+  SentMessages(Path ledger, List<LedgerMessage> messages) {
+    sentFile = ledger.resolveSibling(ledger.getFileName() + ".sent");
+    attemptsFile = ledger.resolveSibling(ledger.getFileName() + ".attempts");
+    wanted = messages.stream().map(LedgerMessage::id).collect(Collectors.toSet());
+    read(sentFile, "message ids", this::readId);
+    read(attemptsFile, "attempts of ledger send", this::readAttempt);
+    if (begun != null) {
+      keep(begun);
     }
   }
 
-  boolean has(String id) {
-    return ids.contains(id);
+  private void read(Path file, String content, Predicate<String> reader) {
+    if (Presence.of(file.toFile()) == Presence.NOT_THERE) {
+      return;
+    }
+    try (var in = StreamedFile.open(file.toFile())) {
+      LedgerLine.read(
+          in,
+          line -> {
+            var text = line.text().replace("\uFEFF", "").trim();
+            if (line.kind() == LedgerLine.Kind.TOO_LONG || !(text.isEmpty() || reader.test(text))) {
+              throw new Command.Failed(
+                  "the file " + file + " contains something other than " + content);
+            } else if (!line.isClosed()) {
+              unclosed.add(file);
+            }
+            return true;
+          });
+    } catch (UnusableFile unusable) {
+      throw new Command.Failed("the file " + file + " " + unusable.problem(), unusable);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private boolean readId(String id) {
+    if (wanted.contains(id)) {
+      sent.add(id);
+    }
+    return StringShape.UUID.fits(id);
+  }
+
+  private boolean readAttempt(String text) {
+    var line = EntryShape.parse(text).orElse(null);
+    if (line == null) {
+      var mayBeCutShort = text.startsWith(ATTEMPT_PREFIX) || ATTEMPT_PREFIX.startsWith(text);
+      return mayBeCutShort && !text.endsWith("}");
+    }
+    if (begun != null && !(line.has("outcome") && line.path("id").equals(begun.path("id")))) {
+      keep(begun);
+    }
+    begun = line.has("outcome") ? null : line;
+    if (begun == null) {
+      keep(line);
+    }
+    return true;
+  }
+
+  private void keep(JsonNode line) {
+    var id = line.path("id").asString();
+    if (!wanted.contains(id)) {
+      return;
+    }
+    var next =
+        new Attempt(
+            line.path("time").asString(),
+            line.path("endpoint").asString(""),
+            line.path("outcome").asString("unknown: the command ended first"),
+            DeliveryStatus.parse(line.path("delivery").asString(""))
+                .orElse(DeliveryStatus.POSSIBLY_LEFT));
+    var known = attempts.computeIfAbsent(id, first -> new ArrayList<>(1));
+    var same = known.stream().filter(each -> each.endpoint().equals(next.endpoint())).findAny();
+    if (same.isEmpty() || same.get().status().compareTo(next.status()) <= 0) {
+      same.ifPresent(known::remove);
+      known.add(next);
+      heldBytes += size(next) - same.map(SentMessages::size).orElse(0);
+    }
+    if (heldBytes > MAX_HELD_BYTES) {
+      throw new Command.Failed("the file " + attemptsFile + " lists too many endpoints");
+    }
+  }
+
+  private static int size(Attempt attempt) {
+    return BYTES_OF_AN_ATTEMPT + attempt.endpoint().length() + attempt.outcome().length();
+  }
+
+  boolean has(LedgerMessage kept) {
+    return sent.contains(kept.id());
+  }
+
+  /** Returns the attempt that has come farthest at each endpoint, the oldest first. */
+  List<Attempt> attemptsOf(LedgerMessage kept) {
+    var all = new ArrayList<>(attempts.getOrDefault(kept.id(), List.of()));
+    if (has(kept) && all.stream().noneMatch(each -> each.status() == DeliveryStatus.DELIVERED)) {
+      all.add(new Attempt("", "", "sent", DeliveryStatus.DELIVERED));
+    }
+    return all;
+  }
+
+  /** Returns how far the server and {@code ledger send} together have brought a message. */
+  DeliveryStatus statusOf(LedgerMessage kept) {
+    return attemptsOf(kept).stream()
+        .map(Attempt::status)
+        .reduce(kept.status(), BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   /**
-   * Fails if the file cannot be written. Call this before sending, because a message whose id
-   * cannot be recorded would be sent again.
+   * Records that a request begins. It fails if either file cannot be written, because a message
+   * whose id cannot be recorded would be sent again.
    */
-  void requireWritable() throws IOException {
-    Files.writeString(file, "", CREATE, APPEND);
+  void begin(LedgerMessage kept, Endpoint endpoint) throws IOException {
+    Files.writeString(sentFile, "", CREATE, APPEND);
+    append(attemptsFile, line(kept, endpoint).toString());
   }
 
-  void add(String id) throws IOException {
-    Files.writeString(file, missingNewline + id + "\n", CREATE, APPEND);
-    missingNewline = "";
-    ids.add(id);
+  void end(LedgerMessage kept, Endpoint endpoint, CycleOutcome outcome) throws IOException {
+    var status = DeliveryStatus.of(outcome);
+    if (status == DeliveryStatus.DELIVERED) {
+      append(sentFile, kept.id());
+    }
+    var line = line(kept, endpoint).put("outcome", outcome.toString());
+    append(attemptsFile, line.put("delivery", status.toString()).toString());
+  }
+
+  private static ObjectNode line(LedgerMessage kept, Endpoint endpoint) {
+    return JsonMapper.shared()
+        .createObjectNode()
+        .put("id", kept.id())
+        .put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
+        .put("profile", kept.profile())
+        .put("endpoint", endpoint.toString());
+  }
+
+  private void append(Path file, String line) throws IOException {
+    Files.writeString(file, (unclosed.remove(file) ? "\n" : "") + line + "\n", CREATE, APPEND);
   }
 }

@@ -2,15 +2,16 @@ package dev.usagetelemetry.cli.message;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.CommandRun;
 import dev.usagetelemetry.ledger.Entry;
-import dev.usagetelemetry.ledger.Entry.Evidence;
-import dev.usagetelemetry.ledger.Ledger;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.settings.FakeProcess;
@@ -18,14 +19,16 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -34,10 +37,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class LedgerCommandTest {
 
+  private static final Instant TIME = Instant.parse("2026-11-25T18:00:00Z");
+  private static final String NO_ENDPOINT = "not sent: no endpoint";
   private static final String FAILED = "failed: status 500";
+
+  private static final String GRANTED =
+      "\"consent\":\"nobody has opted out\",\"endpoint\":\"https://vendor.example/\"";
+
+  private final List<Headers> requests = new CopyOnWriteArrayList<>();
+  private int port;
 
   @TempDir Path folder;
 
@@ -46,12 +58,15 @@ class LedgerCommandTest {
     append("1.0", "sent");
     append("2.0", "sent");
     var verified = run("verify").out();
-    assertThat(verified).startsWith("2 lines, starting with number 1: none changed, none missing.");
+    assertThat(verified)
+        .startsWith("2 lines, starting with number 1: each has the hash of the line before it.")
+        .contains("cannot reveal a changed last line");
     var last = verified.strip().replaceAll("(?s).* ", "");
     assertThat(last).matches("[0-9a-f]{64}");
 
     append("3.0", "sent");
     assertThat(run("verify", "--last", last).exit()).isZero();
+    assertThat(run("view", "--last", last).out()).contains("Line 2 has the hash in --last");
   }
 
   @ParameterizedTest
@@ -84,26 +99,161 @@ class LedgerCommandTest {
     assertThat(verified.out()).isEqualTo("The ledger is not intact: " + problem + "\n");
     assertThat(run("send", "--endpoint", "http://127.0.0.1:1/", "--last", last).err())
         .isEqualTo("ledger: the ledger is not intact: " + problem + "\n");
-    assertThat(run("view").out()).contains("<p class=\"soft\">");
+    assertThat(run("view", "--last", last).out())
+        .contains("not intact: " + problem)
+        .doesNotContain("each has the hash");
+    assertThat(run("show", "--last", last).err()).contains("not intact: " + problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "\\z, '\n', line 2 is empty",
+    "\\n, '\r\n', line 1 has a Windows line end",
+    "^, '\uFEFF', line 1 begins with a byte order mark"
+  })
+  void names_what_an_editor_has_done(String place, String added, String problem) throws Exception {
+    append("1.0", FAILED);
+    Files.writeString(file(), Files.readString(file()).replaceFirst(place, added));
+
+    assertThat(run("verify").out()).contains(problem);
+    assertThat(run("view").out()).contains("role=\"alert\">The ledger is not intact: " + problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # the outcome           | it had an endpoint | the stated status | the status
+          sent                    | true  |            | delivered
+          failed: status 400      | true  |            | possibly left
+          failed: no connection   | true  |            | possibly left
+          failed: no connection   | true  | never left | never left
+                                  | true  |            | possibly left
+          not sent: the server stopped    | true  |    | possibly left
+          not sent: opted out     | true  |            | possibly left
+          not sent: it could not be shown | true  |    | never left
+          not sent: opted out     | false |            | never left
+          not sent: no endpoint   | false |            | never left
+          """)
+  void says_never_left_only_if_the_entry_proves_it(
+      @Nullable String outcome, boolean hadEndpoint, @Nullable String stated, String status)
+      throws Exception {
+    write(
+        UUID.randomUUID(),
+        "kafka",
+        "\"message\":{},"
+            + (outcome == null ? "" : "\"outcome\":\"" + outcome + "\",")
+            + (stated == null ? "" : "\"delivery\":\"" + stated + "\",")
+            + (hadEndpoint ? GRANTED : "\"endpoint\":\"\""));
+
+    assertThat(statuses()).containsExactly(status);
+    assertThat(run("view").out()).contains("kafka: " + status + "</h3>");
+    if (!status.equals("never left")) {
+      assertThat(run("show").out() + run("view").out()).doesNotContain("not sent");
+    }
   }
 
   @Test
-  void verify_refuses_a_file_of_countless_empty_lines() throws Exception {
-    var empty = Files.writeString(folder.resolve("empty-lines"), "\n".repeat(100_000));
-    assertThat(CommandRun.of("ledger", "verify", empty).err())
-        .contains("has more lines than a ledger can have");
+  void shows_what_a_later_sending_has_done() throws Exception {
+    append("1.0", NO_ENDPOINT);
+    append("2.0", NO_ENDPOINT);
+    run("send", "--endpoint", "http://127.0.0.1:" + closedPort() + "/");
+    assertThat(statuses()).containsExactly("never left", "never left");
+
+    send(204, 500);
+    run("send", "--endpoint", url());
+
+    assertThat(statuses()).containsExactly("delivered", "possibly left");
+    assertThat(run("view").out()).contains("<tr><td>" + url() + "</td><td>1</td><td>1</td></tr>");
+  }
+
+  @Test
+  void a_sending_that_was_killed_may_have_left() throws Exception {
+    append("1.0", NO_ENDPOINT);
+    send(500);
+    var attempts = folder.resolve("ledger.json.attempts");
+    Files.writeString(attempts, Files.readAllLines(attempts).get(0) + "\n{\"id\":\"12");
+
+    assertThat(statuses()).containsExactly("possibly left");
+    send();
+    assertThat(run("show").out()).contains("ledger send  sent, to " + url());
+  }
+
+  @Test
+  void shows_what_an_earlier_release_has_sent() throws Exception {
+    var id = UUID.randomUUID();
+    append(id, "kafka", "{\"version\":\"1.0\"}", NO_ENDPOINT, List.of());
+    Files.writeString(sentIds(), id + "\r\n");
+
+    assertThat(statuses()).containsExactly("delivered");
+    assertThat(send().received()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\"consent\":\"to the collector of the organization's policy only\",\"endpoint\":\"%s\"",
+        "\"allowedEndpoints\":[\"https://other.example/\",\"%s\"]"
+      })
+  void sends_a_message_only_where_the_policy_of_its_server_allows_it(String restriction)
+      throws Exception {
+    closedPort();
+    for (var allowed : List.of(url() + "own", url())) {
+      var message = "\"message\":{\"version\":\"%s.0\"},".formatted(allowed.equals(url()) ? 2 : 1);
+      write(UUID.randomUUID(), "kafka", message + restriction.formatted(allowed));
+    }
+
+    var sent = send();
+    assertThat(sent.received()).containsExactly("2.0");
+    assertThat(sent.run().err()).contains("the policy of its server allows only ", url() + "own");
+  }
+
+  @Test
+  void a_second_sending_repeats_only_the_key_of_each_message() throws Exception {
+    for (var day = 1; day <= 3; day++) {
+      appendAfter(Duration.ofDays(day), "\"uptime\":\"" + day + ".01:00:00.0000001\"");
+    }
+    send();
+    Files.delete(sentIds());
+    send();
+
+    var keys = fields("Idempotency-Key");
+    assertThat(keys.subList(0, 3)).doesNotHaveDuplicates().isEqualTo(keys.subList(3, 6));
+    var marks = fields("Usage-Telemetry-Backlog");
+    assertThat(marks.subList(0, 3)).containsOnly(marks.get(0));
+    assertThat(marks.subList(3, 6)).containsOnly(marks.get(3)).doesNotContain(marks.get(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8efe-befe, 2", "8c90-a597, 0"})
+  void does_not_link_a_backlog_to_an_id_that_may_still_be_in_use(String middle, int marked)
+      throws Exception {
+    for (var day = 0; day < 3; day++) {
+      appendAfter(
+          Duration.ofDays(day),
+          "\"uptime\":\"01:00:00\",\"cluster\":{\"nodeId\":\"509748ec-4892-%s-47cf24c7ab4%s\"}"
+              .formatted(middle, day));
+    }
+    send();
+
+    var marks = fields("Usage-Telemetry-Backlog");
+    assertThat(marks).hasSize(3).endsWith("").filteredOn(mark -> !mark.isEmpty()).hasSize(marked);
   }
 
   @Test
   void show_prints_a_message_with_its_outcome() throws Exception {
     var id = UUID.randomUUID();
-    append(id, "kafka", "{\"version\":\"4.4.0\"}", null, List.of());
+    write(id, "kafka", "\"message\":{\"version\":\"4.4.0\"}," + GRANTED);
     append(id, "kafka", null, FAILED, List.of());
 
     assertThat(run("show").out())
         .isEqualTo(
             """
-            2026-11-25T18:00:00Z  kafka  failed: status 500
+            2026-11-25T18:00:00Z  kafka  possibly left
+              Consent      nobody has opted out
+              Endpoint     https://vendor.example/
+              Server       failed: status 500
             {
               "version": "4.4.0"
             }
@@ -114,12 +264,17 @@ class LedgerCommandTest {
   @Test
   void view_shows_changes_and_escapes_html() throws Exception {
     append(UUID.randomUUID(), "kafka", "{\"topics\":{\"count\":3}}", "sent", List.of());
-    append(UUID.randomUUID(), "kafka", "{\"topics\":{\"count\":4}}", "failed: <b>", List.of());
+    write(
+        TIME.plusSeconds(60),
+        UUID.randomUUID(),
+        "kafka",
+        "\"message\":{\"topics\":{\"count\":4}},\"outcome\":\"failed: <b>\"");
 
     assertThat(run("view").out())
-        .contains("<tr><td><a href=\"#2026-11-25\">2026-11-25</a></td><td>1</td><td>1</td></tr>")
-        .contains("<h3>18:00:00 kafka: failed: &lt;b&gt;</h3>")
-        .contains("<code>topics.count</code> 3 → 4.")
+        .contains(
+            "<tr><td><a href=\"#2026-11-25\">2026-11-25</a></td><td>1</td><td>1</td><td>0</td></tr>")
+        .contains("<dd>failed: &lt;b&gt;</dd>")
+        .contains("<code>topics.count</code> 3 &rarr; 4.")
         .contains("<code>topics.<wbr>count</code></td><td>");
 
     Files.writeString(file(), Files.readString(file()).replace("\"count\":3", "\"count\":5"));
@@ -242,7 +397,7 @@ class LedgerCommandTest {
             new PrintWriter(OutputStream.nullOutputStream(), true, UTF_8));
 
     assertThatExceptionOfType(Command.Failed.class)
-        .isThrownBy(() -> sending.send(LedgerMessage.in(files.lines())))
+        .isThrownBy(() -> LedgerReader.read(files, null, sending::send, sending::send))
         .withMessage(
             "not sent, since you have opted out by setting the environment variable "
                 + variable
@@ -269,12 +424,13 @@ class LedgerCommandTest {
     var forged = Files.readString(file()).replace("\"before\"", part + ",\"before\"");
     Files.writeString(file(), forged);
 
-    for (var command : List.of("verify", "show", "view", "send")) {
+    for (var command : List.of("verify", "show", "send")) {
       var endpoint = command.equals("send") ? "--endpoint=http://127.0.0.1:1/" : "--json";
       assertThat(run(command, endpoint))
           .as(command)
           .isEqualTo(new CommandRun(1, "", "ledger: line 1 is not a line of a ledger\n"));
     }
+    assertThat(run("view").out()).contains("not intact: line 1 is not a line of a ledger");
   }
 
   @ParameterizedTest
@@ -294,16 +450,19 @@ class LedgerCommandTest {
   private Sent send(Integer... answers) throws Exception {
     var received = new ArrayList<String>();
     var left = new ArrayDeque<>(List.of(answers));
-    var endpoint = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    var endpoint =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    port = endpoint.getAddress().getPort();
     endpoint.createContext(
         "/",
         exchange -> {
           try (exchange) {
             var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            requests.add(exchange.getRequestHeaders());
             var status = left.isEmpty() ? 204 : left.remove();
             if (status == 204) {
-              received.add(body.replaceAll("\\{\"version\":\"(.*)\"}", "$1"));
-            } else {
+              received.add(body.replaceAll("\\{\"version\":\"(.*?)\".*", "$1"));
+            } else if (status == 429) {
               exchange.getResponseHeaders().add("Retry-After", "600");
             }
             exchange.sendResponseHeaders(status, -1);
@@ -311,8 +470,7 @@ class LedgerCommandTest {
         });
     endpoint.start();
     try {
-      var url = "http://127.0.0.1:" + endpoint.getAddress().getPort() + "/";
-      return new Sent(received, run("send", "--endpoint", url));
+      return new Sent(received, run("send", "--endpoint", url()));
     } finally {
       endpoint.stop(0);
     }
@@ -330,10 +488,60 @@ class LedgerCommandTest {
       @Nullable String outcome,
       List<String> optOuts)
       throws Exception {
-    var evidence = message == null ? null : new Evidence("no endpoint is set", "", "", optOuts);
-    var time = Instant.parse("2026-11-25T18:00:00Z");
-    new Ledger(file())
-        .append(new Entry(time, id, profile, message, Map.of(), outcome, evidence, List.of()));
+    var parts = JsonMapper.shared().createObjectNode();
+    optOuts.forEach(parts.putArray("optOuts")::add);
+    if (outcome != null) {
+      parts.put("outcome", outcome);
+    }
+    var others = parts.toString().replaceAll("^\\{|}$", "");
+    write(id, profile, (message == null ? "" : "\"message\":" + message + ",") + others);
+  }
+
+  private void appendAfter(Duration time, String fields) throws Exception {
+    var parts = "\"message\":{" + fields + "},\"outcome\":\"" + NO_ENDPOINT + "\"";
+    write(TIME.plus(time), UUID.randomUUID(), "kafka", parts);
+  }
+
+  private void write(UUID id, String profile, String parts) throws Exception {
+    write(TIME, id, profile, parts);
+  }
+
+  /** Appends a line as release 1.6.1 does. It reuses the number of a truncated line. */
+  private void write(Instant time, UUID id, String profile, String parts) throws Exception {
+    var text = Files.exists(file()) ? Files.readString(file()) : "";
+    var before =
+        text.lines().map(Entry::hash).reduce(Entry.NO_PREVIOUS_HASH, (older, last) -> last);
+    var number = text.lines().filter(line -> line.endsWith("}")).count() + 1;
+    var line =
+        "{\"n\":%s,\"time\":\"%s\",\"id\":\"%s\",\"profile\":\"%s\",%s,\"before\":\"%s\"}"
+            .formatted(number, time, id, profile, parts, before);
+    var start = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
+    Files.writeString(file(), start + line + "\n", CREATE, APPEND);
+  }
+
+  private List<String> statuses() {
+    return run("show", "--json")
+        .out()
+        .lines()
+        .map(line -> JsonMapper.shared().readTree(line).path("delivery").asString())
+        .toList();
+  }
+
+  /** Returns a header field of each request so far; an empty string where it was missing. */
+  private List<String> fields(String name) {
+    return requests.stream().map(each -> each.getOrDefault(name, List.of("")).get(0)).toList();
+  }
+
+  /** Finds a port on which nobody listens, and which {@link #send} then uses. */
+  private int closedPort() throws Exception {
+    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = socket.getLocalPort();
+      return port;
+    }
+  }
+
+  private String url() {
+    return "http://127.0.0.1:" + port + "/";
   }
 
   private Path sentIds() {
