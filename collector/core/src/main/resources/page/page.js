@@ -15,6 +15,7 @@
     click.preventDefault();
     explain();
   });
+  all(document, '#endpoint').forEach(function (url) { url.textContent = new URL('.', location.origin + location.pathname); });
   if (sections.length === 0) { return; }
 
   function explain() {

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.intake.ServiceLabels;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.kafka.TopicCheck;
@@ -62,7 +63,8 @@ final class IntakeCommand implements Callable<Integer> {
             Collector.start(
                 listening,
                 inputs.derived(now -> new Documents(topic::isUp, metrics).with(now.notices())),
-                new Collector.Receiving(reader, topic, metrics))) {
+                new Collector.Receiving(
+                    reader, topic, metrics, new RecentRefusals(Clock.systemUTC())))) {
       Polling.start(inputs::refresh);
       listen.server().printAddress(collector.port(), inputs.state().chosen().all().size());
       stopping.await();

@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.DiskFull;
 import dev.usagetelemetry.collector.folder.Expiry;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.page.CurrentPage;
 import dev.usagetelemetry.collector.reload.FileWatch;
 import dev.usagetelemetry.collector.reload.Polling;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data folder of a long-running collector, with its page and its background tasks. The commands
@@ -73,12 +75,13 @@ final class LiveFolder {
    * Starts the background tasks, and returns a supplier of the documents to serve.
    *
    * @param isReady whether messages can be stored, for the health check
+   * @param refusals null if this process receives no messages over HTTP
    */
-  Supplier<Documents> start(DayWriter writer, BooleanSupplier isReady) {
+  Supplier<Documents> start(
+      DayWriter writer, BooleanSupplier isReady, @Nullable RecentRefusals refusals) {
     ArchiveMaintenance.start(archive, writer, keep);
-    var thread = Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "page"));
-    var page = new CurrentPage(() -> figures(writer), thread, clock);
-    page.renewOn(thread);
+    var thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "page"));
+    var page = new CurrentPage(() -> figures(writer), writer::writes, refusals, thread, clock);
     metrics.gauge("telemetry.page.failed", page, each -> each.hasFailed() ? 1 : 0);
     Polling.start(
         () -> {
@@ -89,6 +92,7 @@ final class LiveFolder {
           if (deletions.hasChanged() || hasNewInputs) {
             page.outdate();
           }
+          page.renewIfDue();
         });
     return inputs.derived(
         now ->

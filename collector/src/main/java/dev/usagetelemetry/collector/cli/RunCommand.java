@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.cli;
 
 import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.intake.ServiceLabels;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.server.Collector;
@@ -48,13 +49,14 @@ final class RunCommand implements Callable<Integer> {
     var unknown = new UnknownFields(metrics);
     var labels = new ServiceLabels(figureOptions.isOwnFleet(), metrics, clock);
     var reader = live.inputs().derived(now -> new MessageReader(now.chosen(), unknown, labels));
+    var refusals = new RecentRefusals(clock);
     try (var stopping = new GracefulShutdown(() -> {});
         var store = MessageStore.open(live.data(), clock);
         var collector =
             Collector.start(
                 listening,
-                live.start(store.writer(), store::isUp),
-                new Collector.Receiving(reader, store, metrics))) {
+                live.start(store.writer(), store::isUp, refusals),
+                new Collector.Receiving(reader, store, metrics, refusals))) {
       listen.server().printAddress(collector.port(), live.inputs().state().chosen().all().size());
       stopping.await();
     }

@@ -109,7 +109,7 @@ final class StoreCommand implements Callable<Integer> {
       var reader =
           new TopicReader(
               settings, new TopicFolder(live.data(), writer, Clock.systemUTC()), metrics);
-      read(reader, listening, live.start(writer, reader.progress()::isReady));
+      read(reader, listening, live.start(writer, reader.progress()::isReady, null));
     }
     return 0;
   }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.it;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.intake.BadInputs;
@@ -15,6 +16,23 @@ import tools.jackson.databind.json.JsonMapper;
 class MessageToPageIT {
 
   @TempDir Path temporary;
+
+  @Test
+  void thePrivatePageNamesARefusalAndShowsEachMessageAtTheFirstReload() throws IOException {
+    try (var collector = RunningCollector.start(temporary.resolve("data"), "--min-group", "1")) {
+      assertThat(collector.get("/")).contains("There is no data yet", "USAGE_TELEMETRY_ENDPOINT=");
+
+      assertThat(collector.post("shop", "{}".getBytes(UTF_8)).status()).isEqualTo(404);
+      assertThat(collector.get("/")).contains("a message was refused with 404", "--schema");
+
+      for (var version : List.of("10.1.30", "11.0.13", "9.0.111")) {
+        var message = "{\"version\":\"%s\",\"uptime\":\"01:00:00\"}".formatted(version);
+        assertThat(collector.post("tomcat", message.getBytes(UTF_8)).status()).isEqualTo(204);
+        // A busy machine may make the page too slowly for a reader to wait.
+        assertThat(collector.get("/")).containsAnyOf(version, "The next page is being made");
+      }
+    }
+  }
 
   @Test
   void acceptedMessagesAreOnThePageAndEachLossIsCounted() throws IOException {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.Networks;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.intake.UnknownFields;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.server.Access;
@@ -29,6 +30,7 @@ import io.vertx.core.http.StreamResetException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +84,8 @@ class SlowBodiesIT {
             new Listening(
                 "127.0.0.1", 0, 0, Networks.of(List.of()), null, Access.of(Map.of(), false)),
             () -> documents,
-            new Collector.Receiving(() -> reader, store, metrics));
+            new Collector.Receiving(
+                () -> reader, store, metrics, new RecentRefusals(Clock.systemUTC())));
   }
 
   @AfterEach

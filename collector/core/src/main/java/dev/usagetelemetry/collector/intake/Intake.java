@@ -73,6 +73,7 @@ public final class Intake {
       Supplier<MessageReader> reader,
       Destination store,
       MeterRegistry metrics,
+      RecentRefusals recent,
       Supplier<NoticeReplies> notices) {
     reader.get().warmUp();
     this.vertx = vertx;
@@ -83,7 +84,7 @@ public final class Intake {
     this.store = store;
     this.counts = new MessageCounts(metrics);
     this.notices = notices;
-    this.refusals = new Refusals(metrics, reader, store);
+    this.refusals = new Refusals(metrics, reader, store, recent);
     for (var product : reader.get().productIds()) {
       reader.get().expect(product);
       refusals.expect(product);

@@ -58,9 +58,15 @@ final class Refusals {
   private final LossLog losses;
   private final Supplier<MessageReader> reader;
   private final Destination store;
+  private final RecentRefusals recent;
   private final Map<String, Long> unstored = new ConcurrentHashMap<>();
 
-  Refusals(MeterRegistry metrics, Supplier<MessageReader> reader, Destination store) {
+  Refusals(
+      MeterRegistry metrics,
+      Supplier<MessageReader> reader,
+      Destination store,
+      RecentRefusals recent) {
+    this.recent = recent;
     this.losses = new LossLog(metrics, "telemetry.messages.refused");
     this.reader = reader;
     this.store = store;
@@ -89,6 +95,7 @@ final class Refusals {
             .product()
             .or(() -> Optional.of(post.product()).filter(reader.get()::knows))
             .or(() -> reader.get().productOf("", post.named()));
+    recent.add(reason.status, reason.advice);
     losses.count(
         product.orElse(NO_PRODUCT),
         reason,

@@ -1,7 +1,12 @@
 package dev.usagetelemetry.collector.page;
 
+import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
+import static java.util.Objects.requireNonNull;
+
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
+import dev.usagetelemetry.collector.intake.RecentRefusals.Refusal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,56 +18,60 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renders the page on request, and caches it for twenty times as long as rendering takes (at least
- * two seconds), so that readers cannot keep the machine busy. Once a page exists, no request waits
- * more than two seconds for a newer one.
+ * Renders the page on request, and caches it for twenty times as long as rendering takes, so that
+ * readers cannot keep the machine busy. A private page that is quick to render is also renewed for
+ * the first reader after a message. Otherwise, it says that newer messages are waiting.
  */
 public final class CurrentPage {
 
   private static final Logger LOG = LoggerFactory.getLogger(CurrentPage.class);
   private static final int CACHE_TIME_FACTOR = 20;
   private static final Duration MIN_CACHE_TIME = Duration.ofSeconds(2);
-
-  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
   private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
+
+  /** Once a page exists, a reader waits for the next only if rendering usually takes less. */
+  private static final Duration MAX_QUICK_RENDERING = Duration.ofSeconds(5);
+
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
+  /**
+   * A token bucket limits the renderings for new messages: it holds this much rendering time, and
+   * is refilled with one second in {@link #REFILL_FACTOR}.
+   */
+  private static final Duration BURST = Duration.ofSeconds(60);
+
+  private static final int REFILL_FACTOR = 10;
 
   /**
    * A rendered page as HTML, JSON and metrics.
    *
-   * @param note HTML that says why there is no newer page; empty unless rendering has failed
-   * @param from the start of the period of reuse, checked because a clock may jump back
-   * @param until the end of that period
+   * @param began when its rendering began
+   * @param writes how many of the store's writes it surely includes
    */
   private record Made(
-      String plainHtml, String json, String metrics, String note, Instant from, Instant until) {
-    String html() {
-      return note.isEmpty()
-          ? plainHtml
-          : plainHtml.replaceFirst("</h1>", "$0" + Matcher.quoteReplacement(note));
-    }
+      String html,
+      String json,
+      String metrics,
+      boolean isPrivate,
+      boolean isEmpty,
+      Instant began,
+      long writes) {}
 
-    Made reused(String newNote, Instant newFrom, Instant newUntil) {
-      return new Made(plainHtml, json, metrics, newNote, newFrom, newUntil);
-    }
-  }
+  /** A page with its notes, kept because adding them copies the whole page. */
+  private record Annotated(Made page, LiveNotes notes, String html) {}
 
   /** A failure to render the page, with a reason that is safe to show to any reader. */
   public static final class Explained extends Exception {
     private final String forReaders;
 
-    /**
-     * Wraps a failure. The cause's own message goes only to the log.
-     *
-     * @param forReaders a constant text without markup, because it is inserted into the page
-     */
+    /** Wraps a failure. The cause's own message goes only to the log. */
     public Explained(String forReaders, Exception cause) {
       super(cause.getMessage(), cause);
       this.forReaders = forReaders;
@@ -70,139 +79,229 @@ public final class CurrentPage {
   }
 
   private final Callable<Figures> maker;
+  private final LongSupplier writes;
+  private final @Nullable RecentRefusals refusals;
   private final Executor executor;
   private final Clock clock;
   private final Duration readerTimeout;
+
   private @Nullable Made last;
-  private @Nullable CompletableFuture<Made> next;
+  private @Nullable Annotated annotated;
+  private @Nullable CompletableFuture<Made> running;
+  private @Nullable CompletableFuture<Made> queued;
+  private long writesOfRunning;
+
+  /** When the last rendering ended, which is checked because a clock may jump back. */
+  private Instant cachedFrom = Instant.MIN;
+
+  private Instant cachedUntil = Instant.MIN;
+  private Instant bucketFullAt = Instant.MIN;
   private Duration tookBefore = Duration.ZERO;
   private Duration usual = Duration.ZERO;
-  private volatile boolean hasFailed;
+
+  /** Whether a reader was told that newer messages are waiting. */
+  private boolean isPromised;
+
+  /** Why the last rendering failed; empty if it succeeded. */
+  private String failure = "";
 
   /**
    * Creates the cache. The first page is rendered on the first request.
    *
+   * @param writes returns how often messages have been stored, without blocking
+   * @param refusals null if this process receives no messages over HTTP
    * @param executor runs {@code maker}, and must have a single thread
    */
-  public CurrentPage(Callable<Figures> maker, Executor executor, Clock clock) {
-    this(maker, executor, clock, MAX_WAIT);
+  public CurrentPage(
+      Callable<Figures> maker,
+      LongSupplier writes,
+      @Nullable RecentRefusals refusals,
+      Executor executor,
+      Clock clock) {
+    this(maker, writes, refusals, executor, clock, MAX_WAIT);
   }
 
   /** Creates a cache whose readers get the last page after {@code readerTimeout} of real time. */
-  CurrentPage(Callable<Figures> maker, Executor executor, Clock clock, Duration readerTimeout) {
+  CurrentPage(
+      Callable<Figures> maker,
+      LongSupplier writes,
+      @Nullable RecentRefusals refusals,
+      Executor executor,
+      Clock clock,
+      Duration readerTimeout) {
     this.maker = maker;
+    this.writes = writes;
+    this.refusals = refusals;
     this.executor = executor;
     this.clock = clock;
     this.readerTimeout = readerTimeout;
   }
 
   /**
-   * Schedules an hourly check that renders an expired page again, so that no reader gets a very old
-   * one.
+   * Renders an expired page again if a reader was promised a newer one, or if it is an hour old, so
+   * that no reader gets a very old page. Call this method every few seconds.
    */
-  public void renewOn(ScheduledExecutorService timer) {
-    var minutes = RENEWAL_INTERVAL.toMinutes();
-    var unused = timer.scheduleWithFixedDelay(this::renew, minutes, minutes, TimeUnit.MINUTES);
-  }
-
-  /** Starts a new rendering if a cached page exists and has expired. */
-  synchronized void renew() {
-    if (last != null) {
-      var unused = current();
+  public synchronized void renewIfDue() {
+    if (last != null
+        && (isPromised || clock.instant().isAfter(cachedFrom.plus(RENEWAL_INTERVAL)))) {
+      var unused = renewIfExpired();
     }
   }
 
   /**
-   * Queues a new rendering of the cached page, if there is one, because its inputs have changed. A
-   * rendering that is under way may have missed the change, so it finishes first.
+   * Queues a new rendering, if there is a page, because its inputs have changed. A rendering that
+   * is under way may have missed the change, so it finishes first.
    */
-  public void outdate() {
-    executor.execute(this::expire);
-  }
-
-  private synchronized void expire() {
-    if (last != null) {
-      last = last.reused(last.note(), Instant.MIN, Instant.MIN);
+  public synchronized void outdate() {
+    if (last != null || running != null) {
+      var unused = queue();
     }
-    renew();
   }
 
   public CompletionStage<String> html() {
-    return current().thenApply(Made::html);
+    var wanted = writes.getAsLong();
+    return including(wanted).thenApply(page -> withNotes(page, wanted));
   }
 
   public CompletionStage<String> json() {
-    return current().thenApply(Made::json);
+    return including(writes.getAsLong()).thenApply(Made::json);
   }
 
   public CompletionStage<String> metrics() {
-    return current().thenApply(Made::metrics);
+    return including(writes.getAsLong()).thenApply(Made::metrics);
   }
 
+  /** Returns the metrics of the cached page at once, and begins a new page if that has expired. */
   public synchronized Optional<String> lastMetrics() {
+    var unused = renewIfExpired();
     return Optional.ofNullable(last).map(Made::metrics);
   }
 
-  private synchronized CompletableFuture<Made> current() {
-    var isMaking = next != null;
-    var now = clock.instant();
-    if (last != null && (isMaking || (!now.isBefore(last.from()) && !now.isAfter(last.until())))) {
-      return CompletableFuture.completedFuture(last);
-    }
-    if (next != null) {
-      return next;
-    }
-    var made = new CompletableFuture<Made>();
-    next = made;
+  /**
+   * Returns a page with the first {@code wanted} writes, or an older one if that costs too much.
+   */
+  private synchronized CompletableFuture<Made> including(long wanted) {
+    var begun = renewIfExpired();
     var before = last;
-    executor.execute(() -> make(made));
     if (before == null) {
-      return made;
+      return requireNonNull(running == null ? queued : running);
     }
-    return usual.compareTo(MAX_WAIT) > 0
+    var isQuick =
+        usual.compareTo(MAX_QUICK_RENDERING) < 0
+            && bucketFullAt.isBefore(clock.instant().plus(BURST.multipliedBy(REFILL_FACTOR)));
+    if (isQuick && before.isPrivate() && before.writes() < wanted) {
+      begun = running != null && writesOfRunning >= wanted ? running : queue();
+    }
+    return begun == null || !isQuick
         ? CompletableFuture.completedFuture(before)
-        : made.copy().completeOnTimeout(before, readerTimeout.toMillis(), TimeUnit.MILLISECONDS);
+        : begun.copy().completeOnTimeout(before, readerTimeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void make(CompletableFuture<Made> to) {
-    var before = clock.instant();
+  /** Returns the rendering that this call has queued, or null if none was needed. */
+  private @Nullable CompletableFuture<Made> renewIfExpired() {
+    var now = clock.instant();
+    if (now.isBefore(cachedFrom)) {
+      bucketFullAt = now;
+    }
+    var isCached = last != null && !now.isBefore(cachedFrom) && !now.isAfter(cachedUntil);
+    return isCached || isRendering() ? null : queue();
+  }
+
+  private boolean isRendering() {
+    return running != null || queued != null;
+  }
+
+  private CompletableFuture<Made> queue() {
+    if (queued == null) {
+      queued = new CompletableFuture<>();
+      executor.execute(this::make);
+    }
+    return queued;
+  }
+
+  private synchronized String withNotes(Made page, long wanted) {
+    var notes = LiveNotes.ofPublicPage(failure);
+    if (page.isPrivate()) {
+      var isBehind = page.writes() < wanted && failure.isEmpty();
+      isPromised |= isBehind;
+      // A sender without the token must not be able to put a note above the figures.
+      var refused =
+          refusals == null
+              ? List.<Refusal>of()
+              : refusals.list().stream()
+                  .filter(each -> page.isEmpty() || each.status() != HTTP_UNAUTHORIZED)
+                  .toList();
+      notes =
+          new LiveNotes(
+              page.began(),
+              isBehind,
+              isRendering() ? null : cachedUntil,
+              failure,
+              page.isEmpty() && refusals != null,
+              refused);
+    }
+    if (annotated == null || !annotated.page().equals(page) || !annotated.notes().equals(notes)) {
+      annotated = new Annotated(page, notes, notes.addTo(page.html()));
+    }
+    return annotated.html();
+  }
+
+  private void make() {
+    CompletableFuture<Made> result;
+    var began = clock.instant();
+    long included;
+    synchronized (this) {
+      result = requireNonNull(queued);
+      running = result;
+      queued = null;
+      included = writes.getAsLong();
+      writesOfRunning = included;
+    }
     try {
       var figures = maker.call();
-      var html = Page.html(figures);
-      var json = Page.json(figures);
-      var metrics = FigureMetrics.text(figures);
-      var now = clock.instant();
       var made =
-          new Made(html, json, metrics, "", now, now.plus(reuse(Duration.between(before, now))));
-      hasFailed = false;
-      finish(made);
-      to.complete(made);
-    } catch (Exception | Error failure) {
-      if (!hasFailed) {
+          new Made(
+              Page.html(figures),
+              Page.json(figures),
+              FigureMetrics.text(figures),
+              figures.threshold().hidesNothing(),
+              figures.products().isEmpty(),
+              began,
+              included);
+      finish(began, made, "");
+      result.complete(made);
+    } catch (Exception | Error thrown) {
+      if (!hasFailed()) {
         LOG.warn(
             "The page cannot be made: {}",
-            failure instanceof Explained ? failure.getMessage() : failure.toString());
+            thrown instanceof Explained ? thrown.getMessage() : thrown.toString());
       }
-      hasFailed = true;
-      var kept = keepLast(failure);
-      finish(kept);
-      if (kept == null) {
-        to.completeExceptionally(failure);
-      } else {
-        to.complete(kept);
-      }
+      finish(began, null, cause(thrown))
+          .ifPresentOrElse(result::complete, () -> result.completeExceptionally(thrown));
     }
   }
 
   /**
-   * Returns the last page with a note that it is out of date, or null if none was ever rendered.
+   * Records the end of a rendering, and returns the newest page. The cache time follows the faster
+   * of the last two renderings, because the first ones are slow from class loading.
    */
-  private synchronized @Nullable Made keepLast(Throwable failure) {
-    var note =
-        "<p role=\"note\"><b>Note:</b> This page is out of date. A new one cannot be made: %s.</p>"
-            .formatted(cause(failure));
+  private synchronized Optional<Made> finish(Instant began, @Nullable Made made, String cause) {
     var now = clock.instant();
-    return last == null ? null : last.reused(note, now, now.plus(reuse(tookBefore)));
+    var took = Duration.between(began, now);
+    if (made != null) {
+      last = made;
+      annotated = null;
+      usual = Collections.min(List.of(took, tookBefore));
+      tookBefore = took;
+    }
+    bucketFullAt = Collections.max(List.of(began, bucketFullAt)).plus(took.multipliedBy(REFILL_FACTOR));
+    cachedFrom = now;
+    cachedUntil =
+        now.plus(Collections.max(List.of(usual.multipliedBy(CACHE_TIME_FACTOR), MIN_CACHE_TIME)));
+    failure = cause;
+    running = null;
+    isPromised = false;
+    return Optional.ofNullable(last);
   }
 
   /** Returns why a page could not be rendered, in words that are safe to show to any reader. */
@@ -213,25 +312,7 @@ public final class CurrentPage {
         : "the log of the collector has the cause";
   }
 
-  public boolean hasFailed() {
-    return hasFailed;
-  }
-
-  /**
-   * Records a rendering's duration, and returns how long to cache the page, based on the faster of
-   * the last two renderings. Early renderings are slow from class loading, and would keep a page
-   * cached for minutes.
-   */
-  private synchronized Duration reuse(Duration took) {
-    usual = Collections.min(List.of(took, tookBefore));
-    tookBefore = took;
-    return Collections.max(List.of(usual.multipliedBy(CACHE_TIME_FACTOR), MIN_CACHE_TIME));
-  }
-
-  private synchronized void finish(@Nullable Made made) {
-    next = null;
-    if (made != null) {
-      last = made;
-    }
+  public synchronized boolean hasFailed() {
+    return !failure.isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.intake.Intake;
 import dev.usagetelemetry.collector.intake.MessageReader;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.store.Destination;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -51,7 +52,10 @@ public final class Collector implements AutoCloseable {
    *     change
    */
   public record Receiving(
-      Supplier<MessageReader> reader, Destination store, MeterRegistry metrics) {}
+      Supplier<MessageReader> reader,
+      Destination store,
+      MeterRegistry metrics,
+      RecentRefusals refusals) {}
 
   private final Vertx vertx;
   private final HttpServer server;
@@ -94,6 +98,7 @@ public final class Collector implements AutoCloseable {
                   receiving.reader(),
                   receiving.store(),
                   receiving.metrics(),
+                  receiving.refusals(),
                   () -> documents.get().notices());
       var guard = new Guard(vertx, listening, new Routes(documents, intake));
       var server = listen(vertx, listening, guard);

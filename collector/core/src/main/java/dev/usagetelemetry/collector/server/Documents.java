@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.schema.Products;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -105,7 +106,12 @@ public final class Documents {
     for (var path : paths) {
       byPath.put(
           path,
-          headers -> withTimeout(page.apply(headers)).map(text -> document.reply(text, headers)));
+          headers -> {
+            // Compressing a new page on the event loop would delay incoming messages.
+            var context = Vertx.currentContext();
+            return withTimeout(page.apply(headers))
+                .compose(text -> context.executeBlocking(() -> document.reply(text, headers)));
+          });
     }
   }
 

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one format of the page, with gzip if the client accepts it, or as 304 if the client's ETag
- * is current. The gzip bytes and the ETag are computed once for each new page, to keep the event
- * loop free for incoming messages.
+ * is current. The gzip bytes and the ETag are computed once for each new page.
  */
 final class PageDocument {
 

@@ -19,11 +19,8 @@ final class Scrapes {
   private Scrapes() {}
 
   static CompletionStage<String> metrics(CurrentPage page, MultiMap headers) {
-    var next = page.metrics().toCompletableFuture();
-    var last = page.lastMetrics();
-    if (headers.contains(SCRAPER_HEADER) && !next.isDone()) {
-      return CompletableFuture.completedFuture(last.orElse(""));
-    }
-    return next;
+    return headers.contains(SCRAPER_HEADER)
+        ? CompletableFuture.completedFuture(page.lastMetrics().orElse(""))
+        : page.metrics();
   }
 }

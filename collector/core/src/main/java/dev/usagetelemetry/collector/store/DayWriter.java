@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ public final class DayWriter implements AutoCloseable {
   private final DataFolder data;
   private @Nullable OpenDay open;
   private @Nullable LocalDate reserved;
+  private final AtomicLong writes = new AtomicLong();
 
   public DayWriter(DataFolder data) {
     this.data = data;
@@ -47,10 +49,16 @@ public final class DayWriter implements AutoCloseable {
     }
     try {
       write.to(requireNonNull(open));
+      writes.incrementAndGet();
     } catch (SQLException | RuntimeException failure) {
       close();
       throw failure;
     }
+  }
+
+  /** Returns the number of successful writes, without waiting for one that is under way. */
+  public long writes() {
+    return writes.get();
   }
 
   /**

@@ -6,10 +6,12 @@ import dev.usagetelemetry.collector.ExpectedWarnings;
 import dev.usagetelemetry.collector.HandTurnedClock;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Knowledge;
+import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
@@ -25,23 +27,28 @@ class CurrentPageTest {
   /** What the thread that makes pages has to do. */
   private final ArrayDeque<Runnable> work = new ArrayDeque<>();
 
+  private final RecentRefusals refusals = new RecentRefusals(clock);
+  private int minGroup = 20;
+  private long writes;
   private int made;
   private boolean fails;
+  private Runnable meanwhile = () -> {};
   private Duration takes = Duration.ZERO;
 
   /** Its readers wait for the test to make the page, however busy the machine is. */
   private final CurrentPage page =
-      new CurrentPage(this::make, work::add, clock, Duration.ofDays(1));
+      new CurrentPage(this::make, () -> writes, refusals, work::add, clock, Duration.ofDays(1));
 
   private Figures make() {
     if (fails) {
       throw new IllegalStateException("no disk");
     }
     made++;
+    meanwhile.run();
     clock.turn(takes);
     return new Figures(
         DAY.plusDays(made),
-        new Threshold(20),
+        new Threshold(minGroup),
         null,
         List.of(),
         null,
@@ -123,7 +130,7 @@ class CurrentPageTest {
   @Tag("full")
   @Test
   void aReaderGetsTheLastPageIfTheNextIsLate() {
-    var withRealTimeout = new CurrentPage(this::make, work::add, clock);
+    var withRealTimeout = new CurrentPage(this::make, () -> 0, null, work::add, clock);
     withRealTimeout.json();
     work.remove().run();
     clock.turn(Duration.ofHours(1));
@@ -136,13 +143,13 @@ class CurrentPageTest {
 
   @Test
   void onlyAPageThatWasReadIsRenewed() {
-    page.renew();
+    page.renewIfDue();
     assertThat(work).isEmpty();
     page.json();
     work.remove().run();
-    clock.turn(Duration.ofHours(1));
+    clock.turn(Duration.ofMinutes(61));
 
-    page.renew();
+    page.renewIfDue();
     work.remove().run();
 
     assertThat(now(page.json())).contains("2026-11-29");
@@ -166,6 +173,100 @@ class CurrentPageTest {
     work.remove().run();
     assertThat(now(renewed)).contains("2026-11-29").doesNotContain("This page is out of date");
     assertThat(page.hasFailed()).isFalse();
+  }
+
+  /** Asks for the page, and lets the page's thread do all that it has to do. */
+  private String reload() {
+    var asked = page.html();
+    while (!work.isEmpty()) {
+      work.remove().run();
+    }
+    return now(asked);
+  }
+
+  @Test
+  void theFirstReloadAfterAMessageShowsItAndFurtherReloadsCostNothing() {
+    minGroup = 1;
+    takes = Duration.ofSeconds(1);
+    for (var messages = 1; messages <= 20; messages++) {
+      writes++;
+      assertThat(reload())
+          .contains("Made on " + DAY.plusDays(messages))
+          .doesNotContain("Newer messages");
+      reload();
+    }
+    assertThat(made).isEqualTo(20);
+  }
+
+  @Test
+  void aReaderDoesNotTakeAPageThatWasBegunBeforeTheMessage() {
+    minGroup = 1;
+    reload();
+    var late = new ArrayList<CompletionStage<String>>();
+    meanwhile =
+        () -> {
+          meanwhile = () -> {};
+          writes++;
+          late.add(page.html());
+          late.add(page.html());
+        };
+    writes++;
+
+    assertThat(reload()).contains("Made on 2026-11-29").doesNotContain("Newer messages");
+    assertThat(late).hasSize(2).allMatch(each -> now(each).contains("Made on 2026-11-30"));
+    assertThat(made).isEqualTo(3);
+  }
+
+  @Test
+  void steadyMessagesAndReadersTakeAboutATenthOfTheTime() {
+    minGroup = 1;
+    takes = Duration.ofSeconds(4);
+    var end = clock.instant().plus(Duration.ofHours(1));
+    while (clock.instant().isBefore(end)) {
+      writes++;
+      reload();
+      clock.turn(Duration.ofSeconds(5));
+    }
+    assertThat(takes.multipliedBy(made)).isLessThan(Duration.ofMinutes(8));
+  }
+
+  @Test
+  void aSlowPageSaysWhenItWasMadeAndKeepsItsPromiseOfTheNext() {
+    minGroup = 1;
+    takes = Duration.ofSeconds(30);
+    reload();
+    clock.turn(Duration.ofSeconds(30));
+    assertThat(reload()).contains("Made at 12:01 UTC").doesNotContain("Newer messages");
+
+    writes++;
+    assertThat(reload())
+        .contains("Made at 12:01 UTC", "Newer messages are waiting", "at about 12:11 UTC");
+    clock.turn(Duration.ofSeconds(601));
+    page.renewIfDue();
+    work.remove().run();
+
+    assertThat(now(page.html())).contains("Made at 12:11 UTC").doesNotContain("Newer messages");
+  }
+
+  @Test
+  void aPublicPageTellsNothingAboutArrivingOrRefusedMessages() {
+    var before = reload();
+    writes++;
+    refusals.add(404, "check the URL");
+
+    assertThat(reload()).isEqualTo(before).doesNotContain("Made at");
+  }
+
+  @Test
+  void aRefusalIsOnThePrivatePageAtOnceAndForADay() {
+    minGroup = 1;
+    reload();
+    refusals.add(404, "check the URL");
+    assertThat(reload())
+        .contains("On 2026-11-27 at 12:00 UTC, a message was refused with 404: check the URL.");
+
+    clock.turn(Duration.ofDays(2));
+    assertThat(reload()).doesNotContain("was refused");
   }
 
   @Test

@@ -18,7 +18,7 @@ class ScrapesTest {
 
   private final HandTurnedClock clock = new HandTurnedClock("2026-11-27T12:00:00Z");
   private final ArrayDeque<Runnable> work = new ArrayDeque<>();
-  private final CurrentPage page = new CurrentPage(this::make, work::add, clock);
+  private final CurrentPage page = new CurrentPage(this::make, () -> 0, null, work::add, clock);
   private int made;
 
   private Figures make() {
