@@ -121,7 +121,7 @@
   function updateLinks() {
     all(section, 'figcaption a').forEach(function (link) { link.hash = address(section.id, link.closest('figure').dataset.name); });
     all(document, 'nav a').forEach(function (link) {
-      link.hash = address(link.dataset.view, '', search.value);
+      if (link.dataset.view !== 'services') { link.hash = address(link.dataset.view, '', search.value); }
       link.setAttribute('aria-current', String(views.some(function (view) { return !view.hidden && nameOf(view) === link.dataset.view; })));
     });
   }
@@ -143,9 +143,12 @@
     product = Charts.figures.products.find(function (each) { return each.id === section.id; });
     charts = new Map(product.charts.concat(product.trends).map(function (chart) { return [chart.id, chart]; }));
     linked = path[1];
-    period.value = choices.get('days');
-    period.selectedIndex = Math.max(0, period.selectedIndex);
-    search.value = choices.get('find');
+    // The table of services has its own search.
+    if (nameOf(view) !== 'services') {
+      period.value = choices.get('days');
+      period.selectedIndex = Math.max(0, period.selectedIndex);
+      search.value = choices.get('find');
+    }
     views.forEach(function (each) { each.hidden = each !== view; });
     all(document, 'main > .controls, #found').forEach(function (part) { part.hidden = view !== section; });
     if (linked === 'all' || path[0] === method.id) { method.open = true; }

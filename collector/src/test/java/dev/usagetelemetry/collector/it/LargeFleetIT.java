@@ -42,7 +42,7 @@ class LargeFleetIT {
       """;
 
   private static final String VISIBLE_ROWS =
-      "[...document.querySelectorAll('#services tbody tr')].filter(row => row.offsetHeight).length";
+      "[...document.querySelectorAll('#services tbody tr:not(.findings)')].filter(row => row.offsetHeight).length";
 
   @TempDir static Path folder;
 
@@ -201,9 +201,7 @@ class LargeFleetIT {
 
       tab.evaluate("document.querySelector('#services summary').click()");
       tab.expect(
-          "document.querySelector('#services details p').innerText.split('\\n').length > "
-              + ADVISORIES,
-          "true");
+          "document.querySelectorAll('#services .findings li').length >= " + ADVISORIES, "true");
       assertThat(tab.evaluate(VISIBLE_ROWS)).isEqualTo("200");
       tab.evaluate("addEventListener('click', event => event.preventDefault())");
       assertThat(

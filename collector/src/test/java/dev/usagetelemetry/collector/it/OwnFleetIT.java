@@ -109,23 +109,19 @@ class OwnFleetIT {
       tab.expect(SHOWN, PLANTED + ",12:30:00," + LIKE_AN_ID + ",(no label)");
       tab.expect("document.documentElement.scrollWidth <= innerWidth", "true");
       tab.tabTo("#services input");
-      tab.press("T", "o", "m", " ", "7", "7", "7");
+      tab.type("Tomcat CVE-2026-777");
       tab.expect(SHOWN, PLANTED);
       tab.evaluate("addEventListener('click', event => event.preventDefault())");
       tab.press("Tab", "Enter");
 
       assertThat(tab.evaluate("decodeURIComponent(document.activeElement.href.split(',')[1])"))
           .hasLineCount(2)
-          .startsWith(
-              "service,product,components,Java,support,advisories,last day\r\n"
-                  + PLANTED
-                  + ",Spring Boot 3.2.5,Apache Tomcat 10.1.20,17,\"ended: Java no dates for Spring Boot, Apache Tomcat; not checked: Log4j, Spring; checked: Java\",\"high: CVE-2026-1 (2 in all) not checked: ")
-          .contains("CVE-2026-777, low", "checked: Spring Boot, Apache Tomcat");
+          .contains("\r\n" + PLANTED + ",Spring Boot,3.2.5,17,high,2,");
       tab.evaluate("document.querySelector('#services input').select()");
       tab.press("C", "V", "E", "-", "9");
       tab.expect(
           "document.querySelector('#services [role=status]').textContent",
-          "Nothing found. The search knows ids, not nicknames. Services may be affected all the same: each is checked only for the parts that its row names as checked.");
+          "Nothing found. The search knows whole words and ids, not nicknames. Services may be affected all the same: each is checked only for the parts that its row names as checked.");
       tab.evaluate("document.querySelector('#services input').select()");
       tab.press("CVE-2026-777".split("", 12));
       tab.expect(

@@ -117,6 +117,25 @@ final class Tab implements AutoCloseable {
     }
   }
 
+  /** Replaces the text of the input that has the focus, key by key. */
+  void type(String text) throws Exception {
+    evaluate("document.activeElement.select()");
+    press(text.chars().mapToObj(Character::toString).toArray(String[]::new));
+  }
+
+  /** Presses a button of the mouse ("left" or "middle") on an element. */
+  void click(String selector, String button) throws Exception {
+    var element = "document.querySelector(`%s`)".formatted(selector);
+    evaluate(element + ".scrollIntoView({block: 'center'})");
+    var x = Double.parseDouble(evaluate(element + ".getClientRects()[0].x + 5"));
+    var y = Double.parseDouble(evaluate(element + ".getClientRects()[0].y + 5"));
+    for (var type : List.of("mousePressed", "mouseReleased")) {
+      call(
+          "Input.dispatchMouseEvent",
+          Map.of("type", type, "x", x, "y", y, "button", button, "clickCount", 1));
+    }
+  }
+
   /** Presses Tab until an element has the focus. */
   void tabTo(String selector) throws Exception {
     for (var presses = 0;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param packages the package URLs of the product that the records name
  * @param score the highest CVSS base score, which orders equal severities; 0 if there is none
  * @param summary free text, which may be empty
+ * @param link the URL of a web page about it; empty if none is known
  * @param ranges the affected versions, as disjoint ranges, oldest first
  * @param otherVersions versions that are listed as affected but cannot be parsed and ordered
  * @param unclear the versions that may also be affected, because a record is unreadable for them
@@ -27,6 +28,7 @@ public record Advisory(
     Severity severity,
     double score,
     String summary,
+    String link,
     @Nullable LocalDate published,
     List<VersionRange> ranges,
     Set<String> otherVersions,
@@ -63,6 +65,7 @@ public record Advisory(
         severity,
         score,
         summary,
+        link,
         published,
         ranges,
         otherVersions,

@@ -12,12 +12,14 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * The parts of a record in <a href="https://ossf.github.io/osv-schema/">OSV's format</a> that the
  * collector uses.
  *
+ * @param link the URL of a web page about the record; empty if none is known
  * @param withdrawn when the record was withdrawn; null if it was not
  * @param rated the severity that the record's database gives as a word
  * @param scored the CVSS score for the record as a whole
@@ -35,6 +38,7 @@ record OsvRecord(
     String id,
     List<String> aliases,
     String summary,
+    String link,
     Instant modified,
     @Nullable LocalDate published,
     @Nullable Instant withdrawn,
@@ -45,6 +49,11 @@ record OsvRecord(
 
   /** The length to which texts from a record are cut, so that they fit a row of a table. */
   private static final int MAX_TEXT_LENGTH = 200;
+
+  private static final Pattern PUBLIC_ID = Pattern.compile("(CVE|GHSA|BIT)-[\\w.-]+");
+
+  /** Other schemes, such as {@code javascript:}, must not become a link. */
+  private static final Pattern WEB_URL = Pattern.compile("https?://[!-~]{1,500}");
 
   /** Parses a timestamp whose time or offset may be missing. The defaults are midnight and UTC. */
   private static final DateTimeFormatter TIME =
@@ -92,6 +101,7 @@ record OsvRecord(
             .filter(id -> !id.isEmpty())
             .toList(),
         summary.isEmpty() ? line(json.path("details")) : summary,
+        link(json),
         modified == null ? Instant.MIN : modified,
         published == null ? null : LocalDate.ofInstant(published, ZoneOffset.UTC),
         time(json.path("withdrawn"), Instant.MIN),
@@ -102,6 +112,21 @@ record OsvRecord(
             .filter(each -> isWanted.test(packageOf(each)))
             .map(OsvRecord::affected)
             .toList());
+  }
+
+  /**
+   * Returns one of the record's references, preferably of the type ADVISORY. Without a reference,
+   * it returns OSV's page if the id is of a public database.
+   */
+  private static String link(JsonNode json) {
+    var id = line(json.path("id"));
+    return json.path("references")
+        .valueStream()
+        .sorted(Comparator.comparing(each -> !each.path("type").stringValue("").equals("ADVISORY")))
+        .map(each -> each.path("url").stringValue(""))
+        .filter(url -> WEB_URL.matcher(url).matches())
+        .findFirst()
+        .orElse(PUBLIC_ID.matcher(id).matches() ? "https://osv.dev/vulnerability/" + id : "");
   }
 
   private static OsvPackage packageOf(JsonNode entry) {

@@ -134,6 +134,7 @@ final class ProductRecords {
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse(""),
+        group.stream().map(OsvRecord::link).filter(url -> !url.isEmpty()).findFirst().orElse(""),
         group.stream()
             .flatMap(each -> Stream.ofNullable(each.published()))
             .sorted()

@@ -70,6 +70,11 @@ public record VersionRange(@Nullable PlacedVersion introduced, @Nullable End end
     return List.copyOf(joined);
   }
 
+  boolean contains(PlacedVersion version) {
+    return (introduced == null || !version.isBefore(introduced))
+        && (end == null || end.isAfter(version));
+  }
+
   private boolean isEmpty() {
     return introduced != null && end != null && !end.isAfter(introduced);
   }

@@ -294,7 +294,8 @@ public final class CurrentPage {
       usual = Collections.min(List.of(took, tookBefore));
       tookBefore = took;
     }
-    bucketFullAt = Collections.max(List.of(began, bucketFullAt)).plus(took.multipliedBy(REFILL_FACTOR));
+    bucketFullAt =
+        Collections.max(List.of(began, bucketFullAt)).plus(took.multipliedBy(REFILL_FACTOR));
     cachedFrom = now;
     cachedUntil =
         now.plus(Collections.max(List.of(usual.multipliedBy(CACHE_TIME_FACTOR), MIN_CACHE_TIME)));

@@ -9,7 +9,6 @@ import dev.usagetelemetry.collector.figures.services.Services.Part;
 import dev.usagetelemetry.collector.release.Support;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of one row in the table of services.
  *
- * @param findings the numbers of the row's advisories in the {@link AdvisoryList}
  * @param staleSince the date of the advisories if they are out of date; otherwise null
  */
 record ServiceRow(
     @Nullable String service,
     Services.Stack stack,
-    String findings,
     LocalDate today,
     @Nullable LocalDate staleSince) {
 
@@ -64,10 +61,37 @@ record ServiceRow(
     return Stream.of(clauses).filter(clause -> !clause.isEmpty()).collect(joining("; "));
   }
 
+  String ended() {
+    return withSupport(part -> part.support() == Support.ENDED);
+  }
+
+  /** Names the parts whose support is the next to end. */
+  String endingNext() {
+    var next = stack.risk().nextEnd();
+    return withSupport(part -> next != null && next.equals(part.supportEnds()));
+  }
+
+  String unchecked() {
+    return names(software(), part -> part.verdict() == AffectedStatus.UNKNOWN);
+  }
+
+  boolean hasFindings() {
+    return !stack.findings().isEmpty();
+  }
+
+  /** Returns the severity of the worst advisory, or why the row has none. */
+  String severity() {
+    var severity = stack.risk().severity();
+    if (severity != null) {
+      return WhoIsExposed.word(severity);
+    }
+    return stack.risk().advisories() == null ? "not checked" : advisories().verdict();
+  }
+
   Cell support() {
     var next = stack.risk().nextEnd();
     var isEnding = next != null && !next.isAfter(today.plusDays(WARNING_DAYS));
-    var ending = withSupport(part -> isEnding && Objects.equals(next, part.supportEnds()));
+    var ending = isEnding ? endingNext() : "";
     var unreported = stack.unreported();
     var scope =
         joined(
@@ -78,9 +102,8 @@ record ServiceRow(
             labeled("checked: ", withSupport(part -> part.support() != Support.UNKNOWN)));
     var support = stack.risk().support();
     if (support == Support.ENDED) {
-      var ended = withSupport(part -> part.support() == Support.ENDED);
       return new Cell(
-          Tone.BAD, "ended: " + ended, joined(labeled("ends on " + next + ": ", ending), scope));
+          Tone.BAD, "ended: " + ended(), joined(labeled("ends on " + next + ": ", ending), scope));
     } else if (isEnding) {
       return new Cell(Tone.WARNING, "ends on " + next, joined(ending, scope));
     }
@@ -92,9 +115,7 @@ record ServiceRow(
     var risk = stack.risk();
     var count = risk.advisories();
     var severity = risk.severity();
-    var unchecked =
-        labeled(
-            "not checked: ", names(software(), part -> part.verdict() == AffectedStatus.UNKNOWN));
+    var unchecked = labeled("not checked: ", unchecked());
     if (count != null && severity != null) {
       var more = count.isOne() ? "" : " (" + count + " in all)";
       var tone = severity == Severity.MEDIUM || severity == Severity.LOW ? Tone.WARNING : Tone.BAD;

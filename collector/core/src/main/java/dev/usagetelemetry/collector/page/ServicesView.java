@@ -9,13 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The view model of {@code services.html}, the table of an organization's own services.
- *
- * @param advisoryLines the lines of the {@link AdvisoryList}, to which the rows refer by number
- */
-record ServicesView(
-    Services all, Figures figures, List<ServiceRow> rows, List<String> advisoryLines) {
+/** The view model of {@code services.html}, the table of an organization's own services. */
+record ServicesView(Services all, Figures figures, List<ServiceRow> rows) {
 
   /**
    * A tile above the table of services, with the number of services that have one risk.
@@ -41,28 +36,21 @@ record ServicesView(
       return null;
     }
     var staleSince = staleSince(figures.knowledge().advisories(), figures);
-    var advisories = new AdvisoryList();
     var rows = new ArrayList<ServiceRow>();
     for (var service : all.list()) {
       for (var stack : service.stacks()) {
-        rows.add(
-            new ServiceRow(
-                service.name(),
-                stack,
-                advisories.add(stack.findings()),
-                figures.made(),
-                staleSince));
+        rows.add(new ServiceRow(service.name(), stack, figures.made(), staleSince));
       }
     }
-    return new ServicesView(all, figures, rows, advisories.lines());
+    return new ServicesView(all, figures, rows);
   }
 
   private static @Nullable LocalDate staleSince(@Nullable AsOf download, Figures figures) {
     return download != null && download.isStale(figures.made()) ? download.day() : null;
   }
 
-  String csvData() {
-    return Html.inScript(JsonMapper.shared().writeValueAsString(ServicesCsvData.of(rows)));
+  String data() {
+    return Html.inScript(JsonMapper.shared().writeValueAsString(ServicesData.of(rows)));
   }
 
   List<Top> tops() {

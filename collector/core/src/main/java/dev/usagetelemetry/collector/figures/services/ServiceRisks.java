@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.NodeRisk;
 import dev.usagetelemetry.collector.advisory.RunningVersion;
+import dev.usagetelemetry.collector.advisory.Upgrade;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
@@ -36,7 +37,7 @@ final class ServiceRisks {
    * The advisories and support status of one software version, in full and as the outputs show
    * them.
    */
-  private record Judged(NodeRisk.Part risk, Services.Part shown) {}
+  private record Judged(NodeRisk.Part risk, Services.Part shown, Upgrade upgrade) {}
 
   private final Products products;
   private final PublicationPolicy policy;
@@ -95,6 +96,15 @@ final class ServiceRisks {
                 judge(part).shown().support() == Support.UNKNOWN
                     && catalog.countsForSupport(part, today)),
         advisories,
+        parts.stream()
+            .distinct()
+            .map(this::judge)
+            .filter(each -> !each.risk().advisories().isEmpty())
+            .sorted(
+                Comparator.comparing(
+                    each -> each.risk().advisories().get(0), Advisory.MOST_SEVERE_FIRST))
+            .map(each -> new Services.Vulnerable(each.shown(), each.upgrade()))
+            .toList(),
         Instant.ofEpochSecond(nodes.from()));
   }
 
@@ -139,7 +149,9 @@ final class ServiceRisks {
         none -> {
           var risk = policy.catalog().riskOf(part, today);
           return new Judged(
-              risk, part.id().equals(ReleasedVersions.JAVA) ? java(risk) : part(risk));
+              risk,
+              part.id().equals(ReleasedVersions.JAVA) ? java(risk) : part(risk),
+              Upgrade.of(risk, policy.advisories().of(part.id()).orElse(List.of())));
         });
   }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.usagetelemetry.collector.advisory.Advisory;
 import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
+import dev.usagetelemetry.collector.advisory.Upgrade;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
@@ -67,6 +68,7 @@ public record Services(
    * @param unreported the parts whose versions the messages lack
    * @param undated the parts without an end-of-support date, which make the support unknown
    * @param findings the advisories that affect this combination, the most severe first
+   * @param vulnerable the parts that have advisories, the one with the most severe first
    */
   @JsonPropertyOrder({"product", "components", "java", "risk", "advisoryIds", "lastDay"})
   public record Stack(
@@ -77,6 +79,7 @@ public record Services(
       @JsonIgnore List<Part> unreported,
       @JsonIgnore List<Part> undated,
       @JsonIgnore List<Advisory> findings,
+      @JsonIgnore List<Vulnerable> vulnerable,
       @JsonIgnore Instant lastReport) {
 
     /** Returns the ids of the advisories that affect these versions, the most severe first. */
@@ -90,6 +93,9 @@ public record Services(
       return LocalDate.ofInstant(lastReport, ZoneOffset.UTC);
     }
   }
+
+  /** A part that has advisories, and the upgrade that fixes them. */
+  public record Vulnerable(Part part, Upgrade upgrade) {}
 
   /**
    * One piece of software that a service runs: its product, a component, a library or Java.

@@ -48,7 +48,7 @@ class ServiceAlertsTest {
             AffectedStatus.AFFECTED);
     var stack =
         new Services.Stack(
-            part, List.of(), part, risk, List.of(), List.of(), findings, Instant.EPOCH);
+            part, List.of(), part, risk, List.of(), List.of(), findings, List.of(), Instant.EPOCH);
     var list =
         IntStream.range(0, 5_000)
             .mapToObj(at -> new Services.Service("service-" + at, risk, List.of(stack)))
@@ -83,6 +83,7 @@ class ServiceAlertsTest {
         List.of(),
         severity,
         0,
+        "",
         "",
         DAY.minusDays(daysOld),
         List.of(),

@@ -1,0 +1,121 @@
+package dev.usagetelemetry.collector.page;
+
+import dev.usagetelemetry.collector.advisory.Upgrade;
+import dev.usagetelemetry.collector.figures.services.Services;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data with which {@code services.js} searches the table of services, lists a row's advisories,
+ * and writes the CSV file. Many services share versions and advisories, so each is stored once, and
+ * is referred to by its index.
+ *
+ * @param rows in the order of the page's table
+ */
+record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
+
+  /** An advisory, with the version that fixes it for some running version. */
+  record Finding(
+      String id,
+      List<String> aliases,
+      List<String> artifacts,
+      String severity,
+      String summary,
+      String link,
+      String fix,
+      boolean isSolved) {}
+
+  /**
+   * One version of a product, a component, a library or Java.
+   *
+   * @param target the version to upgrade to; empty if none is needed or known
+   */
+  record Part(String name, @Nullable String version, String target, List<Integer> findings) {}
+
+  /**
+   * One row of the table.
+   *
+   * @param parts the product, then its components and libraries, and last Java
+   * @param vulnerable the parts with advisories, the worst first
+   * @param unchecked names the parts that could not be checked for advisories
+   * @param ended names the parts whose support has ended
+   * @param ending names the parts whose support ends on {@code nextEnd}
+   */
+  record Row(
+      List<Integer> parts,
+      List<Integer> vulnerable,
+      String severity,
+      String unchecked,
+      String support,
+      String ended,
+      String nextEnd,
+      String ending,
+      boolean isSilent) {}
+
+  static ServicesData of(List<ServiceRow> tableRows) {
+    var findings = new LinkedHashMap<Finding, Integer>();
+    var parts = new LinkedHashMap<Part, Integer>();
+    // Rows share their upgrades, which are slow to compare by value.
+    var upgrades = new IdentityHashMap<Upgrade, Integer>();
+    var rows = new ArrayList<Row>();
+    for (var row : tableRows) {
+      var stack = row.stack();
+      var running =
+          Stream.of(List.of(stack.product()), stack.components(), List.of(stack.java()))
+              .flatMap(List::stream)
+              .map(part -> index(parts, new Part(part.name(), part.version(), "", List.of())))
+              .toList();
+      var vulnerable =
+          stack.vulnerable().stream()
+              .map(
+                  each ->
+                      upgrades.computeIfAbsent(
+                          each.upgrade(), none -> index(parts, part(each, findings))))
+              .toList();
+      rows.add(
+          new Row(
+              running,
+              vulnerable,
+              row.severity(),
+              row.unchecked(),
+              stack.risk().support().word(),
+              row.ended(),
+              Objects.toString(stack.risk().nextEnd(), ""),
+              row.endingNext(),
+              row.isSilent()));
+    }
+    return new ServicesData(List.copyOf(findings.keySet()), List.copyOf(parts.keySet()), rows);
+  }
+
+  private static Part part(Services.Vulnerable vulnerable, Map<Finding, Integer> findings) {
+    var upgrade = vulnerable.upgrade();
+    return new Part(
+        vulnerable.part().name(),
+        vulnerable.part().version(),
+        Objects.toString(upgrade.target(), ""),
+        upgrade.findings().stream().map(each -> index(findings, finding(each))).toList());
+  }
+
+  private static Finding finding(Upgrade.Finding finding) {
+    var advisory = finding.advisory();
+    return new Finding(
+        advisory.id(),
+        advisory.aliases(),
+        advisory.artifacts(),
+        WhoIsExposed.word(advisory.severity()),
+        advisory.summary(),
+        advisory.link(),
+        Objects.toString(finding.fix(), ""),
+        finding.isSolved());
+  }
+
+  private static <T> int index(Map<T, Integer> indexes, T value) {
+    return indexes.computeIfAbsent(value, added -> indexes.size());
+  }
+}
