@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Artifacts;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +37,12 @@ class NettyIT extends ServerTrial<EmbeddedProgram> {
     node.awaitNext("{configuration: {nativeTransport: true}, listeners: {count: 2}}");
     user.send("GET", "/PLANTED/no-second");
     node.awaitNext("{configuration: {nativeTransport: false}, listeners: {count: 1}}");
+  }
+
+  /** Clients load these classes too, and an attached agent has not seen the port open. */
+  @Override
+  void assertAttachedPreview(RealServer server, String out, String err) {
+    assertThat(out).isEmpty();
+    assertThat(err).contains("has seen no server");
   }
 }

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.it.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Run;
 import java.io.IOException;
@@ -62,5 +64,12 @@ class PekkoHttpIT extends ServerTrial<EmbeddedProgram> {
             "org.apache.pekko:pekko-http_3:" + run.version(),
             "org.apache.pekko:pekko-stream_3:1.1.3");
     return new EmbeddedProgram(ID, run, directory, libraries, true);
+  }
+
+  /** Clients load these classes too, and an attached agent has not seen the port open. */
+  @Override
+  void assertAttachedPreview(RealServer server, String out, String err) {
+    assertThat(out).isEmpty();
+    assertThat(err).contains("has seen no server");
   }
 }

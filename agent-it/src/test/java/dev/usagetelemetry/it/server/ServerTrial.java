@@ -159,9 +159,13 @@ abstract class ServerTrial<S extends RealServer> {
       var preview =
           AgentTool.in(directory.resolve("tool")).run("preview", "--attach", process.pidOfJvm());
 
-      assertThat(preview.err()).containsPattern("could not know \\d+ field.*preview -- COMMAND");
-      ExpectedMessage.of(server, role).assertHasNoOtherValue(Receiver.parse(preview.out()));
+      assertAttachedPreview(server, preview.out(), preview.err());
     }
+  }
+
+  void assertAttachedPreview(RealServer server, String out, String err) throws IOException {
+    assertThat(err).containsPattern("could not know \\d+ field.*preview -- COMMAND");
+    ExpectedMessage.of(server, role).assertHasNoOtherValue(Receiver.parse(out));
   }
 
   /**

@@ -179,12 +179,14 @@ class WarsIT {
   }
 
   @Test
-  void a_switch_in_a_removed_war_is_unknown() throws Exception {
+  void a_product_whose_switch_was_in_a_removed_war_sends_nothing() throws Exception {
     var jetty = new Jetty(Run.newest("jetty"), directory);
     start(jetty, jetty::deploy, SWITCH);
     jetty.undeploy("store");
+    await("1stopped");
+    var sent = awaitTwoTurnsOfTheSchedule();
 
-    assertHeldBack("application that has ended), which counts as opted out:");
+    assertThat(awaitTwoTurnsOfTheSchedule()).isEqualTo(sent);
   }
 
   @Test
