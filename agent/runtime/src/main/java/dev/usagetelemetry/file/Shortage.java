@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public enum Shortage {
         var isClassSpace = pool.getName().equals("Compressed Class Space");
         var usage = isClassSpace || pool.getName().equals("Metaspace") ? pool.getUsage() : null;
         var needed = isClassSpace ? bytes / PARTS_OF_CLASS_SPACE : bytes;
-        if (usage != null && usage.getMax() > 0 && usage.getMax() - usage.getCommitted() < needed) {
+        if (usage != null && usage.getMax() > 0 && usage.getMax() - taken(usage) < needed) {
           return false;
         }
       }
@@ -75,5 +76,14 @@ public enum Shortage {
     } catch (LinkageError withoutJavaManagement) {
       return true;
     }
+  }
+
+  /**
+   * Returns the bytes that new classes cannot have. Each class loader reserves more than it uses,
+   * but most of a nearly empty metaspace was freed by unloaded classes, and stays committed before
+   * Java 16.
+   */
+  private static long taken(MemoryUsage usage) {
+    return Math.min(usage.getCommitted(), 2 * usage.getUsed());
   }
 }
