@@ -24,7 +24,7 @@ final class LibraryLoggers {
     if (KnownCode.isA(logger, "ch.qos.logback.classic.Logger")) {
       return new LogbackInspector(logger, text).reach();
     } else if (KnownCode.isA(logger, "log4j.core.Logger")) {
-      return new Log4j2Inspector(logger, text, !isNamedByProfile, inspector.isWritten).reach();
+      return new Log4j2Inspector(logger, text, !isNamedByProfile, inspector).reach();
     } else if (KnownCode.isA(logger, "org.apache.log4j.Category")) {
       return new Log4j1Inspector(logger, text).reach();
     } else if (KnownCode.isA(logger, "org.slf4j.simple.SimpleLogger")

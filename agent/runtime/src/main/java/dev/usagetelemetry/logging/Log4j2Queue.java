@@ -5,6 +5,7 @@ import dev.usagetelemetry.reflect.Reflected;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until a queue of Log4j 2 has passed a text on to its appenders, so that they can be
@@ -19,6 +20,11 @@ final class Log4j2Queue {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final long deadline = System.nanoTime() + TIMEOUT.toNanos();
+  private final LogInspector inspector;
+
+  Log4j2Queue(LogInspector inspector) {
+    this.inspector = inspector;
+  }
 
   /** Waits for a logger or a logger's configuration, if it is asynchronous. */
   Reach ofLogger(Object logger) throws ReflectiveOperationException {
@@ -26,7 +32,11 @@ final class Log4j2Queue {
     if (!isLogger && !KnownCode.isA(logger, ".AsyncLoggerConfig")) {
       return Reach.UNHINDERED;
     }
-    var queue = Reflected.field(logger, isLogger ? "loggerDisruptor" : "delegate");
+    var name = isLogger ? "loggerDisruptor" : "delegate";
+    if (!inspector.isWritten) {
+      return noteDiscards(Reflected.fieldOrNull(logger, name));
+    }
+    var queue = Reflected.field(logger, name);
     var ring = Reflected.get(Reflected.field(queue, "disruptor"), "getRingBuffer");
     var last = (long) Reflected.get(ring, "getCursor");
     while ((long) Reflected.get(ring, "getMinimumGatingSequence") < last) {
@@ -39,6 +49,9 @@ final class Log4j2Queue {
 
   /** Waits until the events that an {@code AsyncAppender} has now have left its queue. */
   Reach ofAppender(Object appender) throws ReflectiveOperationException {
+    if (!inspector.isWritten) {
+      return noteDiscards(appender);
+    }
     var queue = (Collection<?>) Reflected.field(appender, "queue");
     var events = queue.toArray();
     do {
@@ -60,12 +73,22 @@ final class Log4j2Queue {
     return false;
   }
 
+  /** Notes how many events a queue has dropped before the text is written. */
+  private Reach noteDiscards(@Nullable Object queue) throws ReflectiveOperationException {
+    var policy = queue == null ? null : Reflected.fieldOrNull(queue, "asyncQueueFullPolicy");
+    if (policy != null && Reflected.fieldOrNull(policy, "discardCount") instanceof Number count) {
+      inspector.discardsBefore.put(policy, count.longValue());
+    }
+    return Reach.UNHINDERED;
+  }
+
   /** Returns {@code UNKNOWN} if the queue may have dropped the text because it was full. */
-  private static Reach ofPolicy(Object queue) throws ReflectiveOperationException {
+  private Reach ofPolicy(Object queue) throws ReflectiveOperationException {
     var policy = Reflected.field(queue, "asyncQueueFullPolicy");
     var keepsAll =
         KnownCode.isA(policy, ".DiscardingAsyncQueueFullPolicy")
-            ? ((Number) Reflected.field(policy, "discardCount")).longValue() == 0
+            ? ((Number) Reflected.field(policy, "discardCount")).longValue()
+                == inspector.discardsBefore.getOrDefault(policy, 0L)
             : policy.getClass().getName().endsWith(".DefaultAsyncQueueFullPolicy");
     return keepsAll ? Reach.UNHINDERED : Reach.UNKNOWN;
   }

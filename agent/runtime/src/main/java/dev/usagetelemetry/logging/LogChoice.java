@@ -2,7 +2,9 @@ package dev.usagetelemetry.logging;
 
 import dev.usagetelemetry.debug.SwallowedErrors;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ final class LogChoice {
   private final List<LogRoute> routes;
   private final String text;
   private final SwallowedErrors swallowed;
+  private final Map<Object, Long> discardsBefore = new HashMap<>(0);
   private final @Nullable Candidate chosen;
   private boolean isAnyLoggerOff;
 
@@ -113,6 +116,6 @@ final class LogChoice {
   }
 
   private Reach inspect(LogCall call, boolean isWritten) {
-    return new LogInspector(classes, text, isWritten).of(call);
+    return new LogInspector(classes, text, isWritten, discardsBefore).of(call);
   }
 }

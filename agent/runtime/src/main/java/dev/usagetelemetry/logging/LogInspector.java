@@ -1,5 +1,7 @@
 package dev.usagetelemetry.logging;
 
+import java.util.Map;
+
 /**
  * Finds out from a logging framework's configuration whether a person can read a text at INFO.
  *
@@ -24,7 +26,12 @@ final class LogInspector {
   /** Whether the text was just written, so that an inspection waits for a queue. */
   final boolean isWritten;
 
-  LogInspector(ServerClasses classes, String text, boolean isWritten) {
+  /** How many events each discarding queue had dropped when the text was not yet written. */
+  final Map<Object, Long> discardsBefore;
+
+  LogInspector(
+      ServerClasses classes, String text, boolean isWritten, Map<Object, Long> discardsBefore) {
+    this.discardsBefore = discardsBefore;
     this.classes = classes;
     this.text = text;
     this.isWritten = isWritten;

@@ -88,6 +88,33 @@ class BufferedLogTest {
   }
 
   @Test
+  @SetSystemProperty(
+      key = "log4j2.contextSelector",
+      value = "org.apache.logging.log4j.core.async.AsyncLoggerContextSelector")
+  @SetSystemProperty(key = "log4j2.asyncQueueFullPolicy", value = "Discard")
+  @SetSystemProperty(key = "log4j2.asyncLoggerRingBufferSize", value = "128")
+  void a_queue_that_has_discarded_an_earlier_burst_still_shows_a_text() throws Exception {
+    try (var log4j = started("log4j2", "<AppenderRef ref='FILE'/>")) {
+      var logger = logger(log4j, "ROOT");
+      var appenders = (Map<?, ?>) Reflected.get(Reflected.field(logger, "logger"), "getAppenders");
+      var file = folder.resolve("server.log");
+      var info = log4j.load("org.slf4j.Logger").getMethod("info", String.class);
+      // The queue's thread needs this lock, so the queue overflows.
+      synchronized (Reflected.get(Objects.requireNonNull(appenders.get("FILE")), "getManager")) {
+        for (var i = 0; i < 200; i++) {
+          info.invoke(logger, "burst");
+        }
+      }
+      // Log4j waits for room in its queue before it passes on an error.
+      log4j.load("org.slf4j.Logger").getMethod("error", String.class).invoke(logger, "calm");
+      Wait.patiently().until(() -> Files.readString(file).contains("calm"));
+
+      assertThat(write(log4j)).isEqualTo(Reach.LOG);
+      assertThat(Files.readString(file).split("burst", -1)).hasSizeLessThan(200);
+    }
+  }
+
+  @Test
   void a_queue_of_logback_before_a_buffer_is_unknown() throws Exception {
     try (var logback = started("logback", "<appender-ref ref='ASYNC_BUFFERED'/>")) {
       assertThat(write(logback)).isEqualTo(Reach.UNKNOWN);

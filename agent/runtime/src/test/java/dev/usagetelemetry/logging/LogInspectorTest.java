@@ -13,6 +13,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.ConsoleHandler;
@@ -307,7 +308,8 @@ class LogInspectorTest {
 
   private static Reach reach(Object logger) {
     var classes = new ServerClasses(ClassLoader.getSystemClassLoader(), LoggingFramework.LOADED);
-    return new LogInspector(classes, "Sending usage telemetry", false).of(new Unwritten(logger));
+    return new LogInspector(classes, "Sending usage telemetry", false, new HashMap<>())
+        .of(new Unwritten(logger));
   }
 
   /** A logger that no configuration has touched. */
