@@ -103,6 +103,24 @@ public class ReusedSlotsTest { // public for the classes that it weaves
     assertThat(taken(0, code -> store(code, "other", ASTORE, 0))).containsExactly("this");
   }
 
+  /** javac writes this for {@code new StringBuilder(text = "other")}. */
+  @Test
+  void an_argument_that_the_table_of_variables_shows_may_be_assigned_inside_a_new()
+      throws Exception {
+    var start = new Label();
+    var end = new Label();
+    Consumer<MethodVisitor> body =
+        code -> {
+          code.visitLabel(start);
+          code.visitTypeInsn(NEW, OBJECT);
+          store(code, "other", ASTORE, TEXT);
+          code.visitMethodInsn(INVOKESPECIAL, OBJECT, "<init>", "()V", false);
+          code.visitLabel(end);
+          code.visitLocalVariable("text", "Ljava/lang/String;", null, start, end, TEXT);
+        };
+    assertThat(taken(TEXT, body)).containsExactly("other");
+  }
+
   /** R8 writes this for a class without frames. A handler then finds the unfinished object. */
   @Test
   void without_frames_an_unfinished_object_that_reaches_a_handler_is_not_passed_on()
