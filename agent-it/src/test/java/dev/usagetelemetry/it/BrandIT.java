@@ -107,6 +107,13 @@ class BrandIT {
             line -> assertThat(line).isEqualTo("- removed: lanes"));
   }
 
+  @Test
+  void the_plain_jar_lists_what_it_would_send_beyond_a_stricter_jar() throws Exception {
+    tool.succeed("brand %s --profile kafka --set privacy=strict", jar);
+
+    assertThat(tool.succeed("dictionary kafka --diff %s", jar)).contains("- added: cluster.nodeId");
+  }
+
   private JsonNode messageThatTheDocumentsDescribe(Path branded) throws Exception {
     var own = new AgentTool(directory, branded);
     var folder = Path.of(branded + ".documents");

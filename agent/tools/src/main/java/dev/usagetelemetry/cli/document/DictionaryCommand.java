@@ -123,13 +123,14 @@ public final class DictionaryCommand extends Command {
   }
 
   /**
-   * Compares the fields with older ones. A jar without a brand takes that of the old jar, so that
-   * the vendor's settings and choice of components do not appear as changes of the profile.
+   * Compares the fields with older ones. For a profile's file, a jar without a brand takes that of
+   * the old jar, so that the vendor's settings and choice of components do not appear as changes of
+   * the profile.
    */
-  private static FieldChanges changesSince(File old, Profile profile, Processing processing)
+  private FieldChanges changesSince(File old, Profile profile, Processing processing)
       throws BadSetting, IOException {
     var before = OldFields.in(old, profile.id());
-    var takesOldBrand = OldFields.isJar(old) && Brand.read().isEmpty();
+    var takesOldBrand = Files.isRegularFile(name) && OldFields.isJar(old) && Brand.read().isEmpty();
     return new FieldChanges(
         before, takesOldBrand ? OldFields.ifBakedInto(old, profile) : processing.fields());
   }
