@@ -1,10 +1,12 @@
 package dev.usagetelemetry.expression;
 
 import dev.usagetelemetry.model.Expr;
+import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.reflect.DeclaredType;
 import dev.usagetelemetry.reflect.ManyValues;
 import dev.usagetelemetry.reflect.Members;
 import java.lang.reflect.MalformedParameterizedTypeException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +28,10 @@ final class Declarations {
       @Nullable Expr container,
       @Nullable Class<?> element,
       List<Class<?>> parameters) {}
+
+  /** The functions whose result consists of their operands' elements. */
+  private static final List<Expr.Function> SELECTIONS =
+      List.of(Expr.Function.FIRST, Expr.Function.UNION, Expr.Function.DISTINCT);
 
   private final Readings readings;
   private final Evaluation evaluation;
@@ -110,10 +116,9 @@ final class Declarations {
       var holds = Boolean.TRUE.equals(evaluation.test(choice.condition(), it));
       var chosen = holds ? choice.value() : choice.otherwise();
       return chosen == null ? DeclaredType.UNKNOWN : typeOf(chosen, it);
-    } else if (expr instanceof Expr.Aggregate first
-        && first.function() == Expr.Function.FIRST
-        && first.of().size() == 1) {
-      return element(typeOf(first.of().get(0), it));
+    } else if (expr instanceof Expr.Aggregate all && SELECTIONS.contains(all.function())) {
+      var type = common(all.of().stream().map(of -> element(typeOf(of, it))).toList());
+      return all.function() == Expr.Function.FIRST ? type : many(type);
     }
     return DeclaredType.UNKNOWN;
   }
@@ -125,7 +130,36 @@ final class Declarations {
         return typeOf(let.get(i), it);
       }
     }
-    return DeclaredType.UNKNOWN;
+    return ofCapture(name);
+  }
+
+  /** Returns the type that all hooked methods of a capture declare for the value that it takes. */
+  private DeclaredType ofCapture(String name) {
+    var types = new ArrayList<DeclaredType>();
+    for (var hook : readings.hooks) {
+      var owner =
+          hook.slot().equals(name) && hook.effect() != Hook.Effect.DROP
+              ? evaluation.loadedClass(hook.className())
+              : null;
+      if (owner == null) {
+        continue;
+      }
+      var taken = hook.valueToCapture();
+      for (var declared : DeclaredType.of(owner).valuesAt(hook::matches, taken.argument())) {
+        var type = declared;
+        for (var field :
+            taken.fields().isEmpty() ? new String[0] : taken.fields().split("[.]", -1)) {
+          type = type.field(field);
+        }
+        types.add(
+            hook.effect() == Hook.Effect.KEEP_ALL ? many(type.unwrapped()) : type.unwrapped());
+      }
+    }
+    return common(types);
+  }
+
+  private static DeclaredType common(List<DeclaredType> types) {
+    return new HashSet<>(types).size() == 1 ? types.get(0) : DeclaredType.UNKNOWN;
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.usagetelemetry.reflect;
 
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Executable;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /**
  * A type with its type arguments, as the server's source declares it: {@code Map<Feature,
@@ -70,10 +73,40 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
   }
 
   /**
+   * Returns the type of one value for each matching method or constructor that this class declares.
+   *
+   * @param matches tests a method's name and descriptor
+   * @param position 1 for the first argument, 0 for {@code this}, and -1 for the result
+   */
+  public List<DeclaredType> valuesAt(BiPredicate<String, String> matches, int position) {
+    var all = new ArrayList<Executable>(List.of(raw.getDeclaredMethods()));
+    all.addAll(List.of(raw.getDeclaredConstructors()));
+    var types = new ArrayList<DeclaredType>();
+    for (var each : all) {
+      var name = each instanceof Method ? each.getName() : "<init>";
+      var descriptor = MethodType.methodType(void.class, each.getParameterTypes());
+      if (each.isSynthetic()
+          || position > each.getParameterCount()
+          || !matches.test(name, descriptor.toMethodDescriptorString())) {
+        continue;
+      }
+      if (position > 0) {
+        types.add(resolve(each.getParameters()[position - 1].getParameterizedType()));
+      } else {
+        types.add(
+            position < 0 && each instanceof Method method
+                ? resolve(method.getGenericReturnType())
+                : this);
+      }
+    }
+    return types;
+  }
+
+  /**
    * Returns the type that is meant for a parameter whose class is {@code Object}. That is the value
    * of its type variable. If the source says {@code Object} too, as for {@code Map.get}, it is the
-   * type argument at the parameter's position, or the last one for a method such as {@code
-   * containsValue}.
+   * type argument at the parameter's position, unless the method's name ends with {@code Value} or
+   * {@code Column}, as in a map or a table.
    */
   public DeclaredType parameter(String name, int parameterCount, int index) {
     // Ask Map first, since a subtype may have fewer type arguments, as Int2ObjectMap<V> has.
@@ -82,7 +115,10 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
     for (var type : types) {
       for (var method : overloads(type, name, parameterCount)) {
         var parameter = method.getGenericParameterTypes()[index];
-        var position = name.endsWith("Value") ? type.getTypeParameters().length - 1 : index;
+        var position =
+            name.endsWith("Value")
+                ? type.getTypeParameters().length - 1
+                : name.endsWith("Column") ? 1 : index;
         var meant = parameter == Object.class ? argument(type, position) : resolve(parameter);
         if (method.getParameterTypes()[index] == Object.class
             && (meant.isKnown() || type == Map.class)) {
