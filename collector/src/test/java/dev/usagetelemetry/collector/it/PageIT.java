@@ -203,13 +203,15 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             COLUMNS,
             rows,
             List.of(figure(25), figure(20), figure(20)),
-            List.of());
+            List.of(),
+            List.of(),
+            Chart.Hints.NONE);
 
     var dom = dom(product("Kafka", List.of(), List.of(), chart), FOLLOW);
 
     assertThat(dom.substring(dom.indexOf("<pre id=\"saved\">")))
         .contains(
-            "kafka-version.csv: data:text/csv;charset=utf-8,value,nodes,percent,installations")
+            "kafka-version.csv: data:text/csv;charset=utf-8,value,nodes,percent of nodes,installations")
         .contains("'=1+1,60,60,25", "'3.10,20,20,20")
         .contains("\"a, \"\"b\"\"\",20,20,20")
         .contains("kafka-version.svg: data:image/svg+xml;charset=utf-8,&lt;svg");
@@ -279,7 +281,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
     var chart = new Chart("versions.spread", "", "", Kind.CURVE, List.of("days", "1.0"), rows);
 
     assertThat(drawn(chart, "[...element.querySelectorAll('text')].map(text => text.textContent)"))
-        .contains("\"100\"")
+        .contains("\"100%\"")
         .doesNotContain("120");
   }
 
@@ -458,18 +460,11 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
       var id = chart.path("id").stringValue();
       var table = between(section, "data-table=\"" + id + "\"", "</table>");
       var expected = new ArrayList<List<String>>();
-      expected.add(texts(chart.path("columns")));
+      expected.add(texts(chart.path("headings")));
       chart.path("rows").forEach(row -> expected.add(texts(row)));
       var labels = texts(chart.path("labels"));
       for (var row = 0; row < labels.size(); row++) {
         expected.get(row + 1).set(0, number(labels.get(row)));
-      }
-      var installations = texts(chart.path("installations"));
-      if (!installations.isEmpty()) {
-        expected.get(0).add("installations");
-        for (var row = 0; row < installations.size(); row++) {
-          expected.get(row + 1).add(installations.get(row));
-        }
       }
       assertThat(rows(table)).as(id).isEqualTo(expected);
     }

@@ -77,7 +77,7 @@ public record Rule(Kind kind, int percent) {
             .chart(kind.chart)
             .ifPresent(chart -> fallen(product, chart, figures.threshold(), lines));
       } else if (kind == Kind.DIP) {
-        collapsed(product, figures.threshold()).ifPresent(lines::add);
+        fallenInstallations(product, figures.threshold()).ifPresent(lines::add);
       }
     }
     return lines;
@@ -95,22 +95,36 @@ public record Rule(Kind kind, int percent) {
   }
 
   /**
-   * Returns an alert text if a product's installations have dropped within a week to too few to be
-   * shown. It assumes that as many remain as the threshold can hide.
+   * Returns an alert text if a product whose nodes are not shown has lost installations within a
+   * week. If they are too few to be shown, it assumes that as many remain as the threshold can
+   * hide.
    */
-  private Optional<String> collapsed(ProductFigures product, Threshold threshold) {
-    return product.chart("installations").map(Point::of).orElse(List.of()).stream()
+  private Optional<String> fallenInstallations(ProductFigures product, Threshold threshold) {
+    var points = product.chart("installations").map(Point::of).orElse(List.of());
+    var now =
+        points.stream()
+            .filter(point -> point.since().equals(product.day()))
+            .map(Point::figure)
+            .findFirst();
+    return points.stream()
         // The chart may have no point exactly a week earlier, so also accept the two days before
         // that.
         .filter(point -> !point.since().isAfter(product.day().minusDays(WEEK)))
         .filter(point -> point.since().isAfter(product.day().minusDays(WEEK + 3)))
         .max(Comparator.comparing(Point::since))
-        .filter(then -> hasFallen(then.figure().number().doubleValue(), threshold.minGroup() - 1))
+        .filter(
+            then ->
+                hasFallen(
+                    then.figure().number().doubleValue(),
+                    now.map(count -> count.number().intValue()).orElse(threshold.minGroup() - 1)))
         .map(
             then ->
                 "%s: %s installations on %s, after %s a week before"
                     .formatted(
-                        product.name(), threshold.fewerThan(), product.day(), then.figure()));
+                        product.name(),
+                        now.map(Figure::toString).orElse(threshold.fewerThan()),
+                        product.day(),
+                        then.figure()));
   }
 
   private void fallen(ProductFigures product, Chart chart, Threshold threshold, List<String> to) {

@@ -9,8 +9,11 @@ import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.RiskCounts;
 import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -83,7 +86,7 @@ record AllProducts(Figures figures, Inventory inventory) {
     }
   }
 
-  record JavaLine(Cell version, Figure nodes, Figure percent, Cell support) {}
+  record JavaLine(Cell version, CountRange nodes, CountRange percent, Cell support) {}
 
   /**
    * Returns the view model, or null if there is no inventory, or if a public page has a single
@@ -141,32 +144,54 @@ record AllProducts(Figures figures, Inventory inventory) {
         .toList();
   }
 
-  /**
-   * Returns whether the table of versions or of Java releases does not add up to the total, which
-   * happens if a product's chart hides a small group.
-   */
+  /** Returns whether a product's chart hides a small group, so that some numbers are ranges. */
   boolean isApproximate() {
-    var byVersion = inventory.versions().stream().filter(item -> item.inside() == null);
-    return Stream.of(
-            byVersion.map(Inventory.Item::nodes),
-            inventory.java().stream().map(Inventory.Java::nodes))
-        .anyMatch(nodes -> !figures.threshold().total(nodes.toList()).equals(inventory.nodes()));
+    return Stream.concat(
+            inventory.versions().stream().map(Item::range),
+            inventory.java().stream().map(Inventory.Java::range))
+        .anyMatch(range -> !range.least().equals(range.most()));
   }
 
+  /**
+   * Returns the rows of the table of Java. The row "other" has the nodes that are in no other row.
+   */
   List<JavaLine> javas() {
-    var nodes = inventory.java().stream().map(Inventory.Java::nodes).toList();
-    var percents =
-        isApproximate()
-            ? nodes.stream().map(each -> each.percentOf(inventory.nodes())).toList()
-            : figures.threshold().percents(nodes);
-    return inventory.java().stream()
-        .map(
-            java ->
-                new JavaLine(
-                    Cell.of(java.version()),
-                    java.nodes(),
-                    percents.get(inventory.java().indexOf(java)),
-                    Cell.of(java.support(), java.supportEnds())))
+    var all = inventory.nodes();
+    var isExact =
+        inventory.java().stream()
+            .allMatch(java -> java.range().equals(CountRange.exact(java.nodes())));
+    var named =
+        inventory.java().stream()
+            .filter(java -> isExact || !java.version().equals(Grouping.OTHER))
+            .toList();
+    var percents = figures.threshold().percents(named.stream().map(Inventory.Java::nodes).toList());
+    var lines = new ArrayList<JavaLine>();
+    for (var java : named) {
+      var percent =
+          isExact ? CountRange.exact(percents.get(lines.size())) : java.range().percentOf(all);
+      lines.add(
+          new JavaLine(
+              Cell.of(java.version()),
+              java.range(),
+              percent,
+              Cell.of(java.support(), java.supportEnds())));
+    }
+    var rest = CountRange.sum(named.stream().map(Inventory.Java::range).toList()).restOf(all);
+    if (!rest.most().isZero()) {
+      lines.add(new JavaLine(Cell.of(Grouping.OTHER), rest, rest.percentOf(all), Cell.of(null)));
+    }
+    return lines;
+  }
+
+  /** Returns the notes about products whose messages are missing, or whose nodes are left out. */
+  List<String> notes() {
+    var included = servers().stream().map(line -> line.item().product()).toList();
+    return figures.products().stream()
+        .flatMap(
+            product ->
+                PageNotes.of(figures, product)
+                    .inAllProducts(product, included.contains(product.id()))
+                    .stream())
         .toList();
   }
 

@@ -64,7 +64,9 @@ public final class Page {
             .map(
                 product ->
                     product.withCharts(
-                        product.charts().stream().map(Chart::withoutHiddenBar).toList()))
+                        product.charts().stream().map(Chart::withoutHiddenBar).toList(),
+                        product.crosses(),
+                        product.trends()))
             .toList();
     return JsonMapper.shared().writeValueAsString(figures.withProducts(products)) + "\n";
   }

@@ -7,9 +7,7 @@ import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
-import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,11 +23,13 @@ final class PageCharts {
   private PageCharts() {}
 
   static Figures of(Figures all) {
-    var products = all.products().stream().map(product -> of(product, all.threshold())).toList();
+    var products = all.products().stream().map(product -> of(Section.of(all, product))).toList();
     return all.withProducts(products);
   }
 
-  private static ProductFigures of(ProductFigures product, Threshold threshold) {
+  private static ProductFigures of(Section section) {
+    var product = section.product();
+    var threshold = section.format().threshold();
     var charts = new ArrayList<Chart>();
     for (var chart : product.charts()) {
       var overTime = tallyOverTime(chart, product);
@@ -45,7 +45,11 @@ final class PageCharts {
         charts.add(chart.addingUp(threshold));
       }
     }
-    return product.withCharts(List.copyOf(charts));
+    var tables = new ChartTables(section.format(), section.total(), section.usersAreLowerBounds());
+    return product.withCharts(
+        charts.stream().map(tables::of).toList(),
+        product.crosses().stream().map(tables::of).toList(),
+        product.trends().stream().map(tables::of).toList());
   }
 
   static Optional<Tally> tallyOverTime(Chart chart, ProductFigures product) {

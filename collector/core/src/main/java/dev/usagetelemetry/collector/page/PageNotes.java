@@ -1,18 +1,28 @@
 package dev.usagetelemetry.collector.page;
 
+import static java.util.stream.Collectors.toMap;
+
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.losses.Note;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Decides where on the page each note about missing data is shown. */
-record PageNotes(List<Note> notes) {
+/**
+ * Decides where on the page each note about missing data is shown.
+ *
+ * @param above the sentences at the top of the page, which no section repeats
+ */
+record PageNotes(List<Note> notes, List<String> above) {
+
   static PageNotes of(Figures figures, Figures.ProductFigures product) {
     return new PageNotes(
-        figures.notes().stream().filter(note -> note.product().equals(product.id())).toList());
+        figures.notes().stream().filter(note -> note.product().equals(product.id())).toList(),
+        Stream.concat(gaps(figures).stream(), stale(figures).stream()).toList());
   }
 
   /**
@@ -20,14 +30,56 @@ record PageNotes(List<Note> notes) {
    * page, because a product whose only day is damaged has no section.
    */
   static List<String> gaps(Figures figures) {
-    return new PageNotes(figures.notes())
+    return new PageNotes(figures.notes(), List.of())
         .words(
             note ->
                 note.cause() == Note.Cause.DAMAGED_DAYS || note.cause() == Note.Cause.FUTURE_DAYS);
   }
 
+  /**
+   * Returns the notes about downloads that are out of date. If the messages of all products have
+   * stopped, the note about the last of them comes first.
+   */
   static List<String> stale(Figures figures) {
-    return new PageNotes(figures.notes()).words(note -> note.cause() == Note.Cause.STALE_DOWNLOAD);
+    var stops =
+        figures.notes().stream()
+            .filter(PageNotes::isStop)
+            .collect(toMap(Note::product, Note::words));
+    var last =
+        figures.products().stream()
+            .max(Comparator.comparing(Figures.ProductFigures::day))
+            .filter(any -> stops.size() == figures.products().size())
+            .map(product -> stops.get(product.id()));
+    var downloads =
+        new PageNotes(figures.notes(), List.of())
+            .words(note -> note.cause() == Note.Cause.STALE_DOWNLOAD);
+    return Stream.concat(last.stream(), downloads.stream()).toList();
+  }
+
+  private static boolean isStop(Note note) {
+    return note.cause() == Note.Cause.STOPPED_MESSAGES || note.cause() == Note.Cause.SILENT_PRODUCT;
+  }
+
+  boolean isSilent() {
+    return notes.stream().anyMatch(note -> note.cause() == Note.Cause.SILENT_PRODUCT);
+  }
+
+  /**
+   * Returns the notes about a product for the section "All products".
+   *
+   * @param isIncluded whether that section counts the product's nodes
+   */
+  List<String> inAllProducts(Figures.ProductFigures product, boolean isIncluded) {
+    var words =
+        words(
+            note ->
+                isIncluded
+                    ? (isStop(note) || note.cause() == Note.Cause.FEW_MESSAGES)
+                        && !above.contains(note.words())
+                    : isStop(note) || note.cause() == Note.Cause.LARGE_INSTALLATION);
+    return words.stream()
+        .map(each -> product.name() + (isIncluded ? ": " : " is not counted here. ") + each)
+        .toList();
   }
 
   /**
@@ -47,7 +99,7 @@ record PageNotes(List<Note> notes) {
         }
       }
     }
-    return top.stream().distinct().toList();
+    return top.stream().filter(words -> !above.contains(words)).distinct().toList();
   }
 
   List<String> beside(Chart chart) {

@@ -71,6 +71,14 @@ public final class Breakdown {
     return count == null ? null : new Figure(count.shown());
   }
 
+  /** Returns the bounds for the true number of nodes in a group, which may be a hidden one. */
+  public CountRange range(String label) {
+    var count = shown.get(label);
+    return count == null
+        ? CountRange.of(0, total - shown.values().stream().mapToLong(Rounded::least).sum())
+        : CountRange.of(count.least(), count.most());
+  }
+
   /**
    * Returns a group's share of all nodes. If the group has no published number, the share says only
    * "fewer than" the minimum group size.

@@ -4,6 +4,8 @@ import dev.usagetelemetry.collector.duckdb.Relation;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -34,10 +36,16 @@ final class Overlaps {
   /** The number of installations with a node in each group, indexed by chart and group number. */
   private final double[][] installations;
 
-  private final long[][] lastSeen;
+  /** The same, with each installation divided equally among the groups in which it has a node. */
+  private final double[][] divided;
+
+  /** For each chart, the groups in which the installation that is being read has a node. */
+  private final BitSet[] seen;
+
   private final int[][] groups;
   private double allInstallations;
-  private long lastOfAll = -1;
+  private long current = -1;
+  private double weight;
 
   private Overlaps(Relation all, List<Division> divisions) {
     var size = divisions.size();
@@ -45,11 +53,13 @@ final class Overlaps {
     this.divisions = divisions;
     this.nodes = new long[size][size][];
     this.installations = new double[size][];
-    this.lastSeen = new long[size][];
+    this.divided = new double[size][];
+    this.seen = new BitSet[size];
     this.groups = new int[size][BATCH_SIZE];
     for (var first = 0; first < size; first++) {
       installations[first] = new double[width(first)];
-      lastSeen[first] = LongStream.generate(() -> -1).limit(width(first)).toArray();
+      divided[first] = new double[width(first)];
+      seen[first] = new BitSet();
       for (var second = first; second < size; second++) {
         nodes[first][second] = new long[width(first) * width(second)];
       }
@@ -64,6 +74,7 @@ final class Overlaps {
         overlaps.count(read);
       }
     }
+    overlaps.endInstallation();
     return overlaps;
   }
 
@@ -86,29 +97,40 @@ final class Overlaps {
 
   /**
    * Reads the next batch of nodes, counts each group's installations, and returns the number of
-   * rows read. The rows are sorted by installation, so a group needs to remember only the last
-   * installation that it has counted.
+   * rows read. The rows are sorted by installation.
    */
   private int read(ResultSet rows) throws SQLException {
     var read = 0;
     while (read < BATCH_SIZE && rows.next()) {
       var installation = rows.getLong(1);
-      var weight = rows.getDouble(2);
-      allInstallations += installation == lastOfAll ? 0 : weight;
-      lastOfAll = installation;
+      if (installation != current) {
+        endInstallation();
+        current = installation;
+        weight = rows.getDouble(2);
+      }
       for (var from = 0; from < groups.length; from += GROUPS_PER_COLUMN) {
         var packed = rows.getLong(3 + from / GROUPS_PER_COLUMN);
         for (var at = from; at < Math.min(from + GROUPS_PER_COLUMN, groups.length); at++) {
           var group = (int) (packed & 0xff);
           groups[at][read] = group;
-          installations[at][group] += installation == lastSeen[at][group] ? 0 : weight;
-          lastSeen[at][group] = installation;
+          seen[at].set(group);
           packed >>>= BITS;
         }
       }
       read++;
     }
     return read;
+  }
+
+  private void endInstallation() {
+    allInstallations += weight;
+    for (var at = 0; at < seen.length; at++) {
+      for (var group = seen[at].nextSetBit(0); group >= 0; group = seen[at].nextSetBit(group + 1)) {
+        installations[at][group] += weight;
+        divided[at][group] += weight / seen[at].cardinality();
+      }
+      seen[at].clear();
+    }
   }
 
   private void count(int read) {
@@ -147,6 +169,16 @@ final class Overlaps {
 
   long installations(int division, int group) {
     return Math.round(installations[division][place(division, group)]);
+  }
+
+  /** Returns a group's installations, counting one with nodes in two groups as a half. */
+  double divided(int division, int group) {
+    return divided[division][place(division, group)];
+  }
+
+  /** Returns whether an installation has nodes in several groups of a chart. */
+  boolean isMixed(int division) {
+    return !Arrays.equals(installations[division], divided[division]);
   }
 
   long installations() {

@@ -4,10 +4,10 @@ import dev.usagetelemetry.collector.duckdb.Relation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +30,12 @@ public final class SubtractionGuard {
   /**
    * A chart that is safe to publish.
    *
-   * @param installations for each group, the number of installations with a node in it, or null if
-   *     that is hidden. The list is empty if the chart is published without such numbers
+   * @param installations for each group, the installations with a node in it, or null if they are
+   *     hidden. The list is empty if the chart is published without such numbers
+   * @param isApproximate whether clusters whose nodes differ have made these numbers approximate
    */
-  public record Guarded(Division division, List<@Nullable Figure> installations) {}
+  public record Guarded(
+      Division division, List<@Nullable Proportion> installations, boolean isApproximate) {}
 
   private final List<Division> divisions;
   private final Overlaps overlaps;
@@ -80,7 +82,9 @@ public final class SubtractionGuard {
         steps.put(second, step);
         withInstallations.set(second, hasInstallations);
         guarded.add(
-            new Guarded(division, hasInstallations ? installations(second, division) : List.of()));
+            hasInstallations
+                ? withInstallations(second, division)
+                : new Guarded(division, List.of(), false));
       } else if (step == minGroup || step < all.count()) {
         steps.put(second, step);
         guarded.add(
@@ -91,7 +95,8 @@ public final class SubtractionGuard {
                     division.about(),
                     division.groups(),
                     division.nodes().roundedTo(step)),
-                List.of()));
+                List.of(),
+                false));
       }
     }
     return guarded;
@@ -113,39 +118,45 @@ public final class SubtractionGuard {
   }
 
   /**
-   * Returns the number of installations in each of a chart's groups, or null for a group without a
-   * published count. The numbers are adjusted where comparing them with the total would reveal a
-   * few installations, such as clusters that have nodes in several groups.
+   * Counts the installations in each of a chart's groups. A cluster whose nodes differ is in
+   * several groups, so their sum less the total counts such clusters. If that would reveal a few,
+   * each is divided equally among its groups instead.
    */
-  private List<@Nullable Figure> installations(int at, Division division) {
+  private Guarded withInstallations(int at, Division division) {
     var total = overlaps.installations();
-    var counts = new HashMap<String, Long>();
     var numbered =
         division.groups().stream()
             .map(Division.Group::value)
             .filter(division.nodes().labels()::contains)
             .toList();
-    numbered.forEach(
-        value -> counts.put(value, overlaps.installations(at, numbered.indexOf(value))));
-    var excess = counts.values().stream().mapToLong(Long::longValue).sum() - total;
-    if (isSmall(excess) && numbered.size() > 1) {
-      var largest =
-          numbered.stream()
-              .sorted(Comparator.comparing(counts::get, Comparator.reverseOrder()))
-              .toList();
-      counts.merge(largest.get(0), -(excess + 1) / 2, Long::sum);
-      counts.merge(largest.get(1), -excess / 2, Long::sum);
+    var counts =
+        IntStream.range(0, numbered.size())
+            .mapToLong(group -> overlaps.installations(at, group))
+            .toArray();
+    var isDivided = false;
+    if (isSmall(LongStream.of(counts).sum() - total) && counts.length > 1) {
+      var parts =
+          IntStream.range(0, counts.length)
+              .mapToObj(group -> Math.round(1000 * overlaps.divided(at, group)));
+      counts = Partition.apportion(parts.toList(), total);
+      isDivided = overlaps.isMixed(at);
     }
-    var figures = new ArrayList<@Nullable Figure>();
+    var minGroup = rounder.minGroup();
+    var shares = new ArrayList<@Nullable Proportion>();
+    var isApproximate = isDivided;
     for (var group : division.groups()) {
-      long count = counts.getOrDefault(group.value(), 0L);
+      var count = numbered.contains(group.value()) ? counts[numbered.indexOf(group.value())] : 0;
+      var isNearlyAll = isSmall(total - count);
       var isBlurred = division.nodes().blurred().filter(group.value()::equals).isPresent();
-      var shown =
-          (isSmall(total - count) ? total : count)
-              - (isBlurred || isSmall(total - count) ? rounder.minGroup() / 2 : 0);
-      figures.add(count <= 0 ? null : new Figure(Math.max(rounder.minGroup(), shown)));
+      var blur = isBlurred || isNearlyAll ? minGroup / 2 : 0;
+      var shown = Math.max(minGroup, (isNearlyAll ? total : count) - blur);
+      var most = Math.min(total, shown + blur + (isDivided ? minGroup / 2 : 0));
+      var bounds = new Rounded(shown, Math.max(minGroup, shown - blur), most);
+      var percent = new Figure(shown).percentOf(new Figure(total));
+      shares.add(count <= 0 ? null : rounder.proportion(bounds, Rounded.exact(total), percent));
+      isApproximate |= isNearlyAll && !isBlurred;
     }
-    return figures;
+    return new Guarded(division, shares, isApproximate);
   }
 
   private List<Rest> rests(int first, int second) {

@@ -55,7 +55,9 @@ class FigureMetricsTest {
             List.of("value", "nodes", "percent"),
             List.of(SyntheticFigures.bar("a\"} 1\nb\\", 90, 90)),
             List.of(figure(40)),
-            List.of());
+            List.of(),
+            List.of(),
+            Chart.Hints.NONE);
     assertThat(text(words))
         .contains(
             "usage_telemetry_group_nodes{product=\"kafka\",field=\"mode\",value=\"a\\\"} 1\\nb\\\\\"} 90\n")

@@ -267,7 +267,7 @@ class CountsTest {
             .toList());
 
     assertThat(chart(figures(1), "queues.count").words())
-        .contains("Sum over nodes: 24;", "may be too high", "once for each of its starts");
+        .contains("Sum over nodes: 24.", "may be too high", "once for each of its starts");
   }
 
   @Test

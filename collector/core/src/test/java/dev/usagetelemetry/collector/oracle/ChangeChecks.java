@@ -21,7 +21,7 @@ final class ChangeChecks {
       Pattern.compile("About ([\\d,]+) nodes were never seen again after version (\\S+), .* usual");
   private static final Pattern SHARE =
       Pattern.compile(
-          "(.*): (\\d+)(?: to (\\d+))?% of the nodes, (?:up|down) from (\\d+)(?: to (\\d+))?%");
+          "(.*): (\\d+)(?: to (\\d+))?% of the nodes on \\S+, (?:up|down) from (\\d+)(?: to (\\d+))?%");
   private static final Pattern TYPICAL =
       Pattern.compile("([\\d,]+) installations on a typical day, (?:up|down) from ([\\d,]+)");
   private static final Pattern FALLEN =
@@ -31,6 +31,9 @@ final class ChangeChecks {
   private static final Pattern COLLAPSED =
       Pattern.compile(
           "World: fewer than \\d+ installations on \\S+, after ([\\d,]+) a week before");
+
+  private static final Pattern FEWER =
+      Pattern.compile("World: ([\\d,]+) installations on \\S+, after ([\\d,]+) a week before");
 
   private final Oracle oracle;
   private final World world;
@@ -144,7 +147,11 @@ final class ChangeChecks {
   private void alert(String line) {
     var fallen = FALLEN.matcher(line);
     var collapsed = COLLAPSED.matcher(line);
-    if (collapsed.matches()) {
+    var fewer = FEWER.matcher(line);
+    if (fewer.matches()) {
+      typical(world.last(), number(fewer.group(1)));
+      typical(world.last().minusDays(7), number(fewer.group(2)));
+    } else if (collapsed.matches()) {
       verdict.require(
           Verdict.installations(oracle.everybody, each -> !each.isYoung())
               < world.minGroup() + (world.hasIds() ? 0 : 2),

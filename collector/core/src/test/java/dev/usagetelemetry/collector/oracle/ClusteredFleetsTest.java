@@ -79,16 +79,16 @@ class ClusteredFleetsTest {
   }
 
   @Test
-  void a_chart_names_the_main_line_that_a_large_customer_costs() throws Exception {
+  void a_chart_names_the_main_line_that_two_large_customers_cost() throws Exception {
     var world =
         new PictureWorld()
             .having(JAVA, 21)
             .with(60, STAYS_UP, FIXED)
             .having(JAVA, 17)
             .with(50, STAYS_UP, VULNERABLE)
-            .inClustersOf(120)
+            .inClustersOf(60)
             .having(JAVA, 11)
-            .with(1, STAYS_UP, Releases.OLDEST);
+            .with(2, STAYS_UP, Releases.OLDEST);
 
     var page = page(world, 20);
 

@@ -40,7 +40,9 @@ final class CuriousReader {
     var bars = new ArrayList<List<Bar>>();
     for (var chart : oracle.product.path("charts")) {
       var id = text(chart, "id");
-      if (text(chart, "kind").equals("BARS") && !id.equals(Component.FIELD)) {
+      if (text(chart, "kind").equals("BARS")
+          && !oracle.hidesNodes()
+          && !id.equals(Component.FIELD)) {
         bars.add(bars(chart));
       } else if (id.equals("nodes")) {
         oracle.eachDay(

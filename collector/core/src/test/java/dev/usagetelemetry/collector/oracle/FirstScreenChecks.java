@@ -95,7 +95,7 @@ final class FirstScreenChecks {
     var what = amount.group("what");
     if (what.equals("using a deprecated feature")) {
       repeatsAFeature(words, number(amount.group("count")), number(amount.group("from")));
-    } else if (what.startsWith("with every node on one of the ")) {
+    } else if (what.startsWith("ran one of the ")) {
       var headline = Oracle.find(oracle.product.path("headlines"), "id", "versions.latest");
       var percent =
           amount.group("all") == null
@@ -104,7 +104,7 @@ final class FirstScreenChecks {
       verdict.require(
           Math.abs(percent - headline.path("number").asDouble(-1)) < 1
               && Verdict.text(headline, "words")
-                  .endsWith(what.substring("with every node on ".length())),
+                  .endsWith(what.substring("ran ".length()).replace(" on every node", "")),
           "not as in figures.json",
           words);
     } else if (amount.group("all") != null) {

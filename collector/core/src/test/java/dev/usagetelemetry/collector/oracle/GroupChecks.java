@@ -46,6 +46,16 @@ final class GroupChecks {
       return;
     }
     var rows = chart.path("rows");
+    if (oracle.hidesNodes()) {
+      for (var at = 0; at < rows.size(); at++) {
+        verdict.require(
+            rows.get(at).valueStream().noneMatch(JsonNode::isNumber),
+            "a count of nodes",
+            rows.get(at));
+        installations(chart, at);
+      }
+      return;
+    }
     verdict.within(
         "all nodes", LongNode.valueOf(oracle.allNodes), active.bar(Unit.NODES, each -> true));
     var isApproximate = isApproximate(chart);
@@ -64,7 +74,6 @@ final class GroupChecks {
       var what = field + " " + row.get(0);
       var members = Oracle.group(field, row.get(0).asString(), Oracle.labels(chart));
       var nodes = active.bar(Unit.NODES, members);
-      var installations = active.bar(Unit.INSTALLATIONS, members);
       verdict.require(row.get(1).isNumber(), "a bar without a number", what);
       verdict.within(what, row.get(1), nodes.widened(error(chart, row.get(0).asString())));
       if (isApproximate) {
@@ -80,16 +89,27 @@ final class GroupChecks {
       } else {
         verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) total(chart));
       }
-      // Without ids, a cluster whose nodes differ is a fraction in each of its bars.
-      var least =
-          world.hasIds()
-              ? installations.least()
-              : active.group(Unit.INSTALLATIONS, members, members.negate()).least();
-      verdict.rounded(
-          "installations of " + what,
-          chart.path("installations").path(at),
-          new Range(least, installations.truth(), installations.most()),
-          isApproximate ? 2 : 1);
+      installations(chart, at);
+    }
+  }
+
+  private void installations(JsonNode chart, int at) {
+    var field = text(chart, "id");
+    var label = Oracle.labels(chart).get(at);
+    var what = "installations of " + field + " " + label;
+    var members = Oracle.group(field, label, Oracle.labels(chart));
+    var truth = active.bar(Unit.INSTALLATIONS, members);
+    // Without ids, a cluster whose nodes differ is a fraction in each of its bars.
+    var least =
+        world.hasIds()
+            ? truth.least()
+            : active.group(Unit.INSTALLATIONS, members, members.negate()).least();
+    var range = new Range(least, truth.truth(), truth.most());
+    var shown = chart.path("installations").path(at);
+    verdict.rounded(what, shown, range, isApproximate(chart) ? 2 : 1);
+    verdict.enough(what, shown, truth.most());
+    if (active.isLinked && !text(chart, "words").contains("approximate")) {
+      verdict.within(what + ", which pass for exact", shown, range);
     }
   }
 
@@ -103,7 +123,7 @@ final class GroupChecks {
 
   /** Returns whether a chart tells its readers that not all its numbers are exact. */
   static boolean isApproximate(JsonNode chart) {
-    return text(chart, "words").contains("approximate");
+    return text(chart, "words").contains("Some numbers are approximate");
   }
 
   /** Returns whether all of several bars are round numbers, except one that has the remainder. */

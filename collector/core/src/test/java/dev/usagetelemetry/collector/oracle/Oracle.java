@@ -2,13 +2,15 @@ package dev.usagetelemetry.collector.oracle;
 
 import static dev.usagetelemetry.collector.oracle.Verdict.installations;
 import static dev.usagetelemetry.collector.oracle.Verdict.text;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -41,6 +43,11 @@ final class Oracle {
     this.isShortLived = world.isShortLived(world.lastShown());
     this.active = new Active(world);
     this.unit = Active.Unit.of(product.at("/deprecations/0/among").asString());
+  }
+
+  /** Returns whether the product counts no nodes, because one installation has too many. */
+  boolean hidesNodes() {
+    return product.path("tests").isNull();
   }
 
   /** Notes an error for the manual, by the kind and the size of the fleet. */
@@ -76,12 +83,7 @@ final class Oracle {
     var product = figures.at("/products/0");
     verdict.keys(figures, "made minGroup fleet products inventory notes services");
     for (var note : figures.path("notes")) {
-      verdict.require(
-          Set.of("RELEASES_DIFFER", "EARLIER_OPT_IN")
-                  .contains(text(note, "cause").toUpperCase(Locale.ROOT))
-              && Releases.lacks(Releases.OLDEST, text(note, "field")),
-          "a note without a cause",
-          note);
+      verdict.require(hasCause(note, world), "a note without a cause", note);
     }
     var mostOnADay =
         world.days().keySet().stream()
@@ -100,7 +102,11 @@ final class Oracle {
       page = new RiskChecks(oracle).rangesOfStates(page);
       oracle.judgeProduct();
       new ServiceChecks(world, verdict).judge(published);
-      new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
+      if (oracle.hidesNodes()) {
+        verdict.require(figures.path("inventory").isNull(), "an inventory of hidden nodes", world);
+      } else {
+        new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
+      }
       product
           .path("deprecations")
           .forEach(feature -> new UseChecks(oracle).deprecated(feature, published.page()));
@@ -109,6 +115,39 @@ final class Oracle {
     }
     new OtherOutputs(figures, verdict).judge(published, page);
     return verdict;
+  }
+
+  private static boolean hasCause(JsonNode note, World world) {
+    var yesterday = world.today().minusDays(1);
+    var most = world.days().values().stream().mapToInt(List::size).max().orElse(0);
+    return switch (text(note, "cause")) {
+      case "RELEASES_DIFFER", "EARLIER_OPT_IN" ->
+          Releases.lacks(Releases.OLDEST, text(note, "field"));
+      case "STOPPED_MESSAGES", "SILENT_PRODUCT" -> world.on(yesterday).isEmpty();
+      case "FEW_MESSAGES" ->
+          Pattern.compile("\\d{4}-\\d\\d-\\d\\d")
+              .matcher(text(note, "words"))
+              .results()
+              .allMatch(day -> world.on(LocalDate.parse(day.group())).size() < 0.6 * most);
+      case "LARGE_INSTALLATION" ->
+          world.days().keySet().stream().anyMatch(day -> isDominated(world.on(day), world));
+      default -> false;
+    };
+  }
+
+  /** Returns whether one cluster has more of these nodes than the next largest ones together. */
+  static boolean isDominated(List<Message> nodes, World world) {
+    var sizes =
+        nodes.stream()
+            .collect(groupingBy(each -> each.server().cluster(), counting()))
+            .values()
+            .stream()
+            .sorted(Comparator.reverseOrder())
+            .limit(world.minGroup())
+            .toList();
+    return !world.hidesNothing()
+        && !sizes.isEmpty()
+        && sizes.get(0) > sizes.stream().skip(1).mapToLong(each -> each).sum();
   }
 
   private void judgeProduct() {
@@ -122,6 +161,11 @@ final class Oracle {
         "what is counted",
         product.path("counted"));
     verdict.exact("nodes", product.path("nodes"), everybody.size());
+    if (active.isLinked
+        && isDominated(active.lastingNodes(), world)
+        && active.lastingNodes().size() == active.all(Active.Unit.NODES).most()) {
+      verdict.require(hidesNodes() || allNodes == 0, "nodes beside a large installation", allNodes);
+    }
     var tests = active.tests(Active.Unit.NODES, each -> true);
     verdict.between(
         "short-lived nodes",

@@ -104,7 +104,10 @@ final class OtherOutputs {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
   private static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,-]\\d+)*");
 
-  private static final Pattern BAR = Pattern.compile("</td><td>([\\d,]+)</td><td>([\\d.]+)</td>");
+  private static final Pattern BAR =
+      Pattern.compile("<tr><td>.*?</td><td>([\\d,]+)</td><td>([\\d.]+)</td>(?:<td>)?(\\d*)");
+  private static final Pattern TABLE =
+      Pattern.compile("(?s)data-(?:table|inventory)=\"([^\"]*)\">(.*?)</table>");
 
   private record Value(String key, double number) {}
 
@@ -238,12 +241,7 @@ final class OtherOutputs {
    * headlines, whole percentages, and percentages that add up.
    */
   private void page(Published published, String page) {
-    var headlines = published.figures().at("/products/0/headlines");
-    written.add(
-        String.valueOf(
-            Stream.of("installations", "tests")
-                .mapToLong(id -> Oracle.find(headlines, "id", id).path("number").asLong(0))
-                .sum()));
+    written.add(String.valueOf(total(published)));
     published.figures().findValues("percent").stream()
         .filter(JsonNode::isNumber)
         .mapToDouble(JsonNode::asDouble)
@@ -251,28 +249,10 @@ final class OtherOutputs {
             percent ->
                 written.addAll(
                     List.of("" + (long) Math.floor(percent), "" + (long) Math.ceil(percent))));
-    var tables =
-        published
-            .figures()
-            .at("/products/0/charts")
-            .valueStream()
-            .filter(chart -> text(chart, "kind").equals("BARS"))
-            // A range has two percentages.
-            .filter(chart -> !chart.path("columns").toString().contains("percent at most"))
-            // A node may have several components, or none.
-            .filter(chart -> !text(chart, "id").equals(Component.FIELD))
-            .map(chart -> "data-table=\"" + text(chart, "id") + '"');
-    var inventory =
-        page.contains("some numbers are approximate so that")
-            ? Stream.<String>empty()
-            : Stream.of("data-inventory=\"java\"");
-    Stream.concat(tables, inventory)
-        .mapToInt(page::indexOf)
-        .filter(at -> at >= 0)
-        .mapToObj(at -> page.substring(at, page.indexOf("</table>", at)))
-        // A hidden group has no percentage.
-        .filter(table -> !table.contains("<td>other</td><td></td>"))
-        .forEach(this::addsUp);
+    TABLE
+        .matcher(page)
+        .results()
+        .forEach(table -> percentages(table.group(1), table.group(2), published));
     var text =
         page.substring(page.indexOf("<body>"), page.indexOf("<script"))
             .replaceAll("<[^>]*>|--min-group 1|\\d+ (days?|weeks|with no use)", " ");
@@ -287,17 +267,52 @@ final class OtherOutputs {
                     each.group()));
   }
 
-  private void addsUp(String table) {
+  /**
+   * The percentages in a table of bars follow from its counts. Those of nodes add up to 100, unless
+   * a group is hidden or a node can be in several bars.
+   */
+  private void percentages(String id, String table, Published published) {
+    var chart = Oracle.find(published.figures().at("/products/0/charts"), "id", id);
     var bars = BAR.matcher(table).results().toList();
-    var nodes = bars.stream().mapToDouble(bar -> number(bar.group(1)).asDouble()).sum();
-    var sum = 0.0;
-    for (var bar : bars) {
-      var percent = Double.parseDouble(bar.group(2));
-      verdict.percent(
-          "a bar on the page", DoubleNode.valueOf(percent), number(bar.group(1)).asDouble(), nodes);
-      written.add(bar.group(2));
-      sum += percent;
+    var counts = bars.stream().mapToDouble(bar -> number(bar.group(1)).asDouble()).sum();
+    if (!text(chart, "kind").equals("BARS") && !id.equals("java")) {
+      return;
+    } else if (table.contains("percent of installations")) {
+      for (var bar : bars) {
+        // Without ids, each headline is rounded by itself.
+        var count = 100 * number(bar.group(1)).asDouble();
+        var atMost =
+            table.contains(", at most") && !bar.group(3).isEmpty() ? bar.group(3) : bar.group(2);
+        var error = table.contains(", at most") ? 1 : 0.1;
+        verdict.require(
+            Double.parseDouble(bar.group(2)) <= count / (total(published) - 1) + error
+                && Double.parseDouble(atMost) >= count / (total(published) + 1) - error,
+            "a share of the installations",
+            bar.group());
+        written.addAll(List.of(bar.group(2), atMost));
+      }
+    } else if (!table.contains("fewer than")
+        && !table.contains(", at most")
+        && !id.equals(Component.FIELD)) {
+      var sum = 0.0;
+      for (var bar : bars) {
+        var percent = Double.parseDouble(bar.group(2));
+        verdict.percent(
+            "a bar on the page",
+            DoubleNode.valueOf(percent),
+            number(bar.group(1)).asDouble(),
+            counts);
+        written.add(bar.group(2));
+        sum += percent;
+      }
+      verdict.require(Math.abs(sum - 100) < 1e-6, "a table adds up to " + sum, table);
     }
-    verdict.require(Math.abs(sum - 100) < 1e-6, "a table adds up to " + sum, table);
+  }
+
+  private static long total(Published published) {
+    var headlines = published.figures().at("/products/0/headlines");
+    return Stream.of("installations", "tests")
+        .mapToLong(id -> Oracle.find(headlines, "id", id).path("number").asLong(0))
+        .sum();
   }
 }

@@ -99,7 +99,9 @@ final class PictureChecks {
     // The manual lets a chart go if it would reveal the many nodes of a few installations.
     var hasLargeClusters = oracle.everybody.stream().anyMatch(each -> each.members().size() > 1);
     if (!world.lastShown().equals(world.today().minusDays(1))
-        || (chart.isMissingNode() && hasLargeClusters && !field.equals("version"))) {
+        || (chart.isMissingNode()
+            && hasLargeClusters
+            && (!field.equals("version") || oracle.hidesNodes()))) {
       return;
     }
     for (var value : largeGroups(field, oracle.everybody)) {
@@ -125,6 +127,13 @@ final class PictureChecks {
     for (var row : chart.path("rows")) {
       var day = LocalDate.parse(row.get(0).asString());
       var columns = chart.path("columns").valueStream().map(JsonNode::asString).toList();
+      if (Oracle.isDominated(world.on(day), world)) {
+        verdict.require(
+            !world.hasIds() || row.valueStream().noneMatch(JsonNode::isNumber),
+            "nodes beside a large installation",
+            row);
+        continue;
+      }
       var missing =
           largeGroups(field, world.on(day)).stream()
               .filter(value -> !row.path(columns.indexOf(value)).isNumber())

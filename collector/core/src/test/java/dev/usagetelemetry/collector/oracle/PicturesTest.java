@@ -49,7 +49,9 @@ class PicturesTest {
     assertThat(Oracle.labels(chart(shown, "version"))).containsExactly(FIXED);
     assertThat(Oracle.labels(chart(shown, "environment.javaVersion"))).containsExactly("17");
     assertThat(Oracle.labels(chart(shown, "queues.count"))).containsExactly("2 to 4");
-    assertThat(shown.page()).as("the page names the rest").contains("[\"other\",null,null");
+    assertThat(shown.page())
+        .as("the page names the rest")
+        .contains("[\"other\",\"fewer than 20 installations\",null");
     assertThat(shown.versions().lines().skip(1))
         .as("the query has the page's percentage, and no row without a number")
         .containsExactly("\"world\",\"4.0.0\",295,96.7,295");
@@ -132,10 +134,7 @@ class PicturesTest {
       assertThat(page.contains(bound)).as(bound).isEqualTo(lastDay < CHANGE_OF_IDS + 6);
     }
 
-    assertThat(page)
-        .contains("style=\"height: 100%")
-        .doesNotContain("earlier: ")
-        .doesNotContainPattern("style=\"height: (?!100%)");
+    assertThat(page).doesNotContain("earlier: ").doesNotContainPattern("style=\"height: (?!100%)");
   }
 
   @Test

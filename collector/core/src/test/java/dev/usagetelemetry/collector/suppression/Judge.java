@@ -36,7 +36,7 @@ final class Judge {
           "About (\\d+) nodes were never seen again after version (\\S+), (?:(where \\d+ would be)|far more than) usual");
   private static final Pattern SHARE =
       Pattern.compile(
-          "(.*): (\\d+)(?: to (\\d+))?% of the nodes, \\w+ from (\\d+)(?: to (\\d+))?%");
+          "(.*): (\\d+)(?: to (\\d+))?% of the nodes on \\S+, \\w+ from (\\d+)(?: to (\\d+))?%");
   private static final Pattern AVERAGE =
       Pattern.compile("(\\d+) installations on a typical day, \\w+ from (\\d+)");
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -189,13 +190,13 @@ final class Outputs {
       var cells = new ArrayList<JsonNode>();
       for (var at = 0; at < chart.path("rows").size(); at++) {
         chart.path("rows").get(at).valueStream().skip(1).forEach(cells::add);
-        cells.add(chart.path("installations").path(at));
       }
       expected.put(
           text(chart, "id"),
           cells.stream()
               .filter(cell -> cell.isNumber() || cell.isString())
               .map(JsonNode::asString)
+              .filter(cell -> !cell.isEmpty())
               .toList());
     }
     UNDRAWN.matcher(html).results().forEach(chart -> expected.remove(chart.group(1)));
@@ -205,36 +206,45 @@ final class Outputs {
   /** Only charts may differ, and each row of one has cells of one row of the original. */
   private static void requirePart(JsonNode part, JsonNode all) {
     if (all.at("/products/0") instanceof ObjectNode product) {
-      var charts = product.remove("charts");
-      for (var chart : part.withObject("/products/0").remove("charts")) {
-        var original =
-            charts.valueStream().filter(each -> each.path("id").equals(chart.path("id"))).findAny();
-        var rows = original.orElseThrow().path("rows");
-        // Only the page has the bar of a rest that is too small for a number.
-        for (var at = chart.path("rows").size() - 1; at >= 0; at--) {
-          var hasNoNumber =
-              chart.path("rows").get(at).valueStream().skip(1).allMatch(JsonNode::isNull);
-          if (text(chart, "kind").equals("BARS") && hasNoNumber) {
-            assertThat(chart.path("installations").path(at).isNumber()).isFalse();
-            chart.withArrayProperty("rows").remove(at);
-            chart.withArrayProperty("installations").remove(at);
-          }
-        }
-        assertThat(chart.path("installations"))
-            .isEqualTo(original.orElseThrow().path("installations"));
-        for (var row : chart.path("rows")) {
-          // The page moves the last digit of a bar's percentage, which follows from the counts.
-          var cells =
-              row.valueStream()
-                  .skip(1)
-                  .filter(
-                      cell -> !cell.isFloatingPointNumber() || !text(chart, "kind").equals("BARS"))
-                  .toList();
-          assertThat(rows).anyMatch(whole -> whole.valueStream().toList().containsAll(cells));
+      for (var key : List.of("charts", "trends", "crosses")) {
+        var charts = product.remove(key);
+        for (var chart : part.withObject("/products/0").remove(key)) {
+          var original =
+              charts
+                  .valueStream()
+                  .filter(each -> each.path("id").equals(chart.path("id")))
+                  .findAny();
+          chart.path("rows").forEach(row -> requireRow(chart, row, original.orElseThrow()));
         }
       }
     }
     assertThat(part).isEqualTo(all);
+  }
+
+  /** The page computes a bar's percentages from its counts, so they reveal nothing more. */
+  private static void requireRow(JsonNode chart, JsonNode row, JsonNode original) {
+    var cells =
+        IntStream.range(1, row.size())
+            .filter(
+                at ->
+                    !text(chart, "kind").equals("BARS")
+                        || !chart.path("columns").get(at).asString().startsWith("percent"))
+            .mapToObj(row::get)
+            .filter(JsonNode::isNumber)
+            .toList();
+    var rows = original.path("rows");
+    assertThat(
+            cells.isEmpty()
+                || IntStream.range(0, rows.size())
+                    .anyMatch(
+                        at ->
+                            Stream.concat(
+                                    rows.get(at).valueStream(),
+                                    Stream.of(original.path("installations").path(at)))
+                                .toList()
+                                .containsAll(cells)))
+        .as("%s is in %s", row, original)
+        .isTrue();
   }
 
   /** The lines of figures.txt. */

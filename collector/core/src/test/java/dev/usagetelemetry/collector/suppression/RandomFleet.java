@@ -108,6 +108,11 @@ final class RandomFleet {
             "queues.count",
             5));
     add(values, 3 * groupSize + 2, false, false);
+    // Another one is as large, or the page would have no figure of nodes to judge.
+    var usual = new HashMap<String, Object>();
+    fields.forEach((field, value) -> value.get().ifPresent(each -> usual.put(field, each)));
+    usual.put("version", VERSIONS.get(0));
+    add(usual, 3 * groupSize + 2, false, false);
   }
 
   /** In a fixed order, so that a seed always gives the same fleet. */

@@ -36,8 +36,10 @@ class ChangesTest {
 
   @Test
   void a_group_that_has_doubled_is_named_with_both_shares() throws Exception {
-    assertThat(changes(200, 400)).containsExactly("Flag yes: 40% of the nodes, up from 20%");
-    assertThat(changes(400, 200)).containsExactly("Flag yes: 20% of the nodes, down from 40%");
+    assertThat(changes(200, 400))
+        .containsExactly("Flag yes: 40% of the nodes on 2026-11-27, up from 20%");
+    assertThat(changes(400, 200))
+        .containsExactly("Flag yes: 20% of the nodes on 2026-11-27, down from 40%");
   }
 
   @Test
@@ -81,7 +83,7 @@ class ChangesTest {
   @Test
   void nothing_is_said_about_fewer_installations_than_the_smallest_group() throws Exception {
     assertThat(changes(0, 1000, "1", 1000))
-        .containsExactly("Flag yes: 100% of the nodes, up from 0%");
+        .containsExactly("Flag yes: 100% of the nodes on 2026-11-27, up from 0%");
     assertThat(changes(0, 1000, "1", 1001)).isEmpty();
   }
 
@@ -103,7 +105,7 @@ class ChangesTest {
               new Threshold(minGroup)
                   .breakdown(Map.of("yes", Headcount.of(now), "no", Headcount.of(1000 - now))));
       var flags =
-          "SELECT DATE '%s' AS day, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
+          "SELECT DATE '%s' AS day, '1.0' AS version, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
       var both =
           flags.formatted(JobMq.TODAY.minusDays(28), before, 1)
               + " UNION ALL "
@@ -113,7 +115,8 @@ class ChangesTest {
               BUILT_IN.named("kafka"),
               Relation.of(connection, both),
               DaySpan.until(JobMq.TODAY, 29));
-      return Changes.lately(days, List.of(flag), new Threshold(minGroup));
+      var policy = Policies.of(new Threshold(minGroup));
+      return Changes.lately(Reporters.of(BUILT_IN.named("kafka"), days, policy), List.of(flag));
     }
   }
 

@@ -60,7 +60,7 @@ class VersionChartsTest {
       var reporters = Reporters.of(kafka, days, policy);
       var versions = new VersionCounts(reporters);
       var stacks = new Stacks(reporters, BUILT_IN, reporters.active().nodes());
-      now = new VersionCharts(versions, DAY, policy.threshold()).now();
+      now = new VersionCharts(versions, DAY, policy.threshold()).now("");
       spread = new VersionCharts(versions, DAY, policy.threshold()).spread().orElseThrow();
       headlines = new ArrayList<>(new VersionHeadlines(versions, stacks, reporters).headlines());
       new SupportHeadlines(stacks, reporters).own().ifPresent(headlines::add);

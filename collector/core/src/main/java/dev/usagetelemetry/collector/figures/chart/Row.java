@@ -51,6 +51,13 @@ public final class Row {
     return new Row(renamed);
   }
 
+  /** Returns a copy with only the name and the texts. */
+  Row withoutFigures() {
+    var texts = new ArrayList<@Nullable Object>(cells);
+    texts.replaceAll(cell -> cell instanceof Figure ? null : cell);
+    return new Row(texts);
+  }
+
   Row withPercent(Figure percent) {
     var changed = new ArrayList<@Nullable Object>(cells);
     changed.set(2, percent);

@@ -15,6 +15,7 @@ import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Completeness;
+import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Grouping;
@@ -70,7 +71,8 @@ public record Census(
       List<RunningVersion> components,
       boolean mayBeOutdated,
       boolean isHidden,
-      Figure nodes) {}
+      Figure nodes,
+      CountRange range) {}
 
   private record Combination(
       @Nullable String version,
@@ -137,7 +139,8 @@ public record Census(
               // node's data may be outdated.
               reporters.lastGap().isPresent(),
               nodes == null,
-              requireNonNullElse(nodes, reporters.threshold().limit())));
+              requireNonNullElse(nodes, reporters.threshold().limit()),
+              division.nodes().range(bar.value())));
     }
     return bars;
   }
@@ -173,8 +176,8 @@ public record Census(
     var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MAX_COMBINATIONS;
     for (var row :
         Records.of(Combination.class, nodes, columns(reporters, nodes) + ", count(*)", clauses)) {
-      var count = row.nodes();
-      rest -= count;
+      var count = requireNonNull(policy.threshold().count(row.nodes()));
+      rest -= row.nodes();
       var components = row.components().all(product.id(), products);
       all.add(
           new Alike(
@@ -184,11 +187,21 @@ public record Census(
               components,
               components.contains(RunningVersion.UNREADABLE),
               false,
-              requireNonNull(policy.threshold().count(count))));
+              count,
+              CountRange.exact(count)));
     }
     var others = policy.threshold().nonZeroCount(rest);
     if (others != null) {
-      all.add(new Alike(Grouping.OTHER, UNKNOWN, Ternary.UNKNOWN, List.of(), false, false, others));
+      all.add(
+          new Alike(
+              Grouping.OTHER,
+              UNKNOWN,
+              Ternary.UNKNOWN,
+              List.of(),
+              false,
+              false,
+              others,
+              CountRange.exact(others)));
     }
     var total = policy.threshold().total(all.stream().map(Alike::nodes).toList());
     return new Census(product, day, total, all, all, all, withComponents, reporters.completeness());

@@ -1,8 +1,10 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.release.Support;
+import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
@@ -103,9 +105,14 @@ public record Inventory(
       @Nullable Figure insecure,
       @Nullable Figure securityUnknown,
       Support support,
-      @Nullable LocalDate supportEnds) {}
+      @Nullable LocalDate supportEnds,
+      @JsonIgnore CountRange range) {}
 
   /** The nodes of all products that run on one feature release of Java, such as 17. */
   public record Java(
-      String version, Figure nodes, Support support, @Nullable LocalDate supportEnds) {}
+      String version,
+      Figure nodes,
+      Support support,
+      @Nullable LocalDate supportEnds,
+      @JsonIgnore CountRange range) {}
 }

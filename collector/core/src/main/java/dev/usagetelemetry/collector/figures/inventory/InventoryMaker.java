@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNRECOGNIZED;
+import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.Gaps;
@@ -14,7 +15,9 @@ import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Completeness;
+import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +61,10 @@ public final class InventoryMaker {
    * any product. Returns null if there is none.
    *
    * @param gaps the unreadable days of all products
+   * @param completeness incomplete if the nodes of an active product must not be shown
    */
-  public @Nullable Inventory make(List<Census> all, LocalDate today, Gaps gaps) {
+  public @Nullable Inventory make(
+      List<Census> all, LocalDate today, Gaps gaps, Completeness completeness) {
     var day =
         all.stream()
             .map(Census::day)
@@ -80,7 +86,10 @@ public final class InventoryMaker {
         day,
         nodes(current.stream()),
         unrecognized.isZero() ? null : unrecognized,
-        answers(current, present, gaps.completenessSince(day.minusDays(Messages.ACTIVE_DAYS - 1L))),
+        answers(
+            current,
+            present,
+            completeness.unless(gaps.anySince(day.minusDays(Messages.ACTIVE_DAYS - 1L)))),
         current.stream().flatMap(census -> items(census, present)).sorted(ORDER).toList(),
         java(current, present));
   }
@@ -109,6 +118,27 @@ public final class InventoryMaker {
 
   private Figure total(List<Alike> some) {
     return policy.threshold().total(some.stream().map(Alike::nodes).toList());
+  }
+
+  private static CountRange range(List<Alike> some) {
+    return CountRange.sum(some.stream().map(Alike::range).toList());
+  }
+
+  /**
+   * Returns the bounds for a product's nodes on a release of Java. If a public page has no bar for
+   * that release, they may be among the product's "other" nodes, or anywhere if it has no such
+   * chart.
+   */
+  private CountRange onJava(String release, Census census) {
+    var bars = census.byJava().stream().collect(groupingBy(Alike::java));
+    if (bars.containsKey(release) || policy.threshold().hidesNothing()) {
+      return range(bars.getOrDefault(release, List.of()));
+    }
+    var hasNoChart = bars.keySet().equals(Set.of(Inventory.UNKNOWN));
+    return (hasNoChart
+            ? CountRange.exact(census.nodes())
+            : range(bars.getOrDefault(Grouping.OTHER, List.of())))
+        .anyPart();
   }
 
   private Stream<Item> items(Census census, LocalDate day) {
@@ -146,7 +176,8 @@ public final class InventoryMaker {
         security == null ? null : security.yes().count(),
         security == null ? null : security.unknown().count(),
         release.supportOn(day),
-        release.supportEnds());
+        release.supportEnds(),
+        range(nodes));
   }
 
   private List<Inventory.Java> java(List<Census> all, LocalDate day) {
@@ -162,7 +193,11 @@ public final class InventoryMaker {
           var release = policy.release(ReleasedVersions.JAVA, java);
           rows.add(
               new Inventory.Java(
-                  java, total(nodes), release.supportOn(day), release.supportEnds()));
+                  java,
+                  total(nodes),
+                  release.supportOn(day),
+                  release.supportEnds(),
+                  CountRange.sum(all.stream().map(census -> onJava(java, census)).toList())));
         });
     return rows;
   }

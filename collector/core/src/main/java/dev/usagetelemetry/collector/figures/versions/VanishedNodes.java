@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 public final class VanishedNodes {
 
-  private static final int DAYS = 60;
+  public static final int DAYS = 60;
 
   /**
    * The number of days without a report after which a node counts as gone. A new node must also

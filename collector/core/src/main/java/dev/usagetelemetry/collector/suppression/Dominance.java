@@ -1,0 +1,89 @@
+package dev.usagetelemetry.collector.suppression;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import dev.usagetelemetry.collector.duckdb.Records;
+import dev.usagetelemetry.collector.duckdb.Relation;
+import dev.usagetelemetry.collector.population.Days;
+import dev.usagetelemetry.collector.population.Messages;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Says where one installation has more nodes than the next 19 together (one less than the minimum
+ * group size). A reader could find that installation in every figure that is weighted by nodes, so
+ * no such figure may be published.
+ *
+ * @param isCurrent whether it is so among the active installations
+ * @param days the days on which it was so, of those that have enough installations to be shown
+ */
+public record Dominance(boolean isCurrent, Set<LocalDate> days) {
+
+  /**
+   * Counts the installations of each size. Nodes whose ids do not identify their cluster are
+   * assumed to fill as few clusters of their stated size as possible.
+   */
+  private static final String SIZES =
+      """
+      SELECT day, nodes, sum(installations)::BIGINT FROM (
+        SELECT day, unnest([size, seen %% size]) AS nodes, unnest([seen // size, 1]) AS installations
+        FROM (SELECT %s AS day, greatest(1, round(1 / nullif(_share, 0)))::BIGINT AS size,
+                count(*) AS seen
+              FROM %s GROUP BY 1, _slot, _share))
+      WHERE nodes > 0 GROUP BY 1, 2
+      """;
+
+  private record Size(LocalDate day, long nodes, long installations) implements Days.Daily {}
+
+  /**
+   * Examines the nodes of the active installations, and those of each day.
+   *
+   * @param daily the nodes that reported on each day
+   */
+  public static Dominance of(
+      Messages messages, Relation active, Map<LocalDate, Headcount> daily, Threshold threshold)
+      throws SQLException {
+    if (threshold.hidesNothing()) {
+      return new Dominance(false, Set.of());
+    }
+    var minGroup = threshold.minGroup();
+    var now = active.derive(SIZES.formatted("DATE '%s'".formatted(messages.end()), active));
+    var byDay =
+        messages.daily(Size.class, messages.shown(), List.of(SIZES.formatted("day", "messages")));
+    return new Dominance(
+        isDominated(Records.of(Size.class, now), minGroup)
+            && Headcount.of(active).isEnough(minGroup),
+        byDay.stream().collect(groupingBy(Size::day)).entrySet().stream()
+            .filter(day -> daily.getOrDefault(day.getKey(), Headcount.NONE).isEnough(minGroup))
+            .filter(day -> isDominated(day.getValue(), minGroup))
+            .map(Map.Entry::getKey)
+            .collect(toSet()));
+  }
+
+  private static boolean isDominated(List<Size> sizes, int minGroup) {
+    var largest =
+        sizes.stream()
+            .sorted(Comparator.comparingLong(Size::nodes).reversed())
+            .flatMap(size -> Collections.nCopies((int) size.installations, size.nodes).stream())
+            .limit(minGroup)
+            .toList();
+    return !largest.isEmpty()
+        && 2 * largest.get(0) > largest.stream().mapToLong(each -> each).sum();
+  }
+
+  /** Returns whether the figures of a day must not be weighted by nodes. */
+  public boolean hides(LocalDate day) {
+    return isCurrent || days.contains(day);
+  }
+
+  /** Returns whether this rule hides the given day or a later one. */
+  public boolean hidesAnySince(LocalDate first) {
+    return isCurrent || days.stream().anyMatch(day -> !day.isBefore(first));
+  }
+}
