@@ -204,7 +204,7 @@ class EveryChartIT {
         .anyMatch(
             text ->
                 text.matches("\\d+( to \\d+)?%.*")
-                    && Math.abs(Integer.parseInt(text.split("\\D")[0]) - percent)
+                    && Math.abs(Integer.parseInt(text.split("\\D", 2)[0]) - percent)
                         <= (percent < 1 || percent > 99 ? 1 : 0.5));
   }
 
