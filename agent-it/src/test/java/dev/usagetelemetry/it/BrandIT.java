@@ -149,7 +149,7 @@ class BrandIT {
       var typed = process.err().replaceFirst("(?s).*see what is collected: ([^\n]*).*", "$1");
       assertThat(typed).doesNotContain("PLANTED");
       assertThat(new JavaCommand(folder).program(Path.of("/bin/sh"), "-c", typed).succeed().out())
-          .startsWith("## What is collected");
+          .contains("## What is collected");
     }
   }
 

@@ -138,6 +138,22 @@ class PolicyIT {
   }
 
   @Test
+  void the_policy_of_the_machine_that_writes_the_documents_is_not_in_them() throws Exception {
+    // Only this command sees the copy of /etc.
+    var script =
+        """
+        cp -a /etc etc; mount --bind etc /etc; mkdir /etc/usage-telemetry
+        echo mode=opt-in >/etc/usage-telemetry/policy.properties; exec "$@"
+        """;
+    var command = new JavaCommand(directory).under("unshare", "--mount", "sh", "-ec", script, "sh");
+
+    assertThat(
+            command.jar(Built.agent(), "dictionary", "kafka", "--format", "notice").succeed().out())
+        .contains("KAFKA_TELEMETRY_OPTOUT")
+        .doesNotContain("KAFKA_TELEMETRY_OPTIN");
+  }
+
+  @Test
   void a_policy_in_a_folder_that_everybody_may_write_cannot_redirect() throws Exception {
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
     try (var theirs = new Receiver();

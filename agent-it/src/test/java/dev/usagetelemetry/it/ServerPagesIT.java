@@ -203,10 +203,13 @@ class ServerPagesIT {
             .formatted(TestedVersions.oldest(id), TestedVersions.newest(id), lines);
   }
 
-  /** Without its examples and hooks, which the command shows to those who want them. */
+  /**
+   * Without its introduction, examples and hooks, which the command shows to those who want them.
+   */
   private static String dictionary(String id) throws IOException {
     return AgentTool.in(Built.target().resolve("dictionary"))
         .succeed("dictionary " + id)
+        .replaceFirst("(?s).*?(?=## What is collected)", "")
         .replaceFirst("(?s)\n## Where it is hooked.*", "")
         .replaceAll("(?m)^((?:\\|[^|]*){2})\\|[^|]*", "$1");
   }

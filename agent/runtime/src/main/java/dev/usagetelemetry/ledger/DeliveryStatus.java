@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public enum DeliveryStatus {
   NEVER_LEFT("never left"),
-  /** The message has left or may have left, but no endpoint has accepted it. */
+  /** The message has left or may have left, but no endpoint has confirmed it. */
   POSSIBLY_LEFT("possibly left"),
   DELIVERED("delivered");
 

@@ -41,7 +41,9 @@ public final class PolicyFile {
     // agent reads the policy.
     var isMac = new File("/System/Library/CoreServices").isDirectory();
     return read(
-        standardPlaces(File.separatorChar, isMac, process),
+        process.hasMachinePolicy()
+            ? standardPlaces(File.separatorChar, isMac, process)
+            : new File[0],
         process.variable(VARIABLE),
         notes,
         sources);

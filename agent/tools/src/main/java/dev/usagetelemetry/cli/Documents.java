@@ -6,6 +6,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,20 +44,34 @@ public final class Documents {
           case ".md" -> Documents::markdown;
           default -> Documents::json;
         };
-    compile(read(name), escape).execute(values, out);
+    UnaryOperator<String> parts = name.endsWith(".html") ? Documents::partOfPage : Documents::read;
+    compile(read(name), escape, parts).execute(values, out);
   }
 
   /**
    * Compiles a template's text. An unknown variable or section is an error, so that typos are
    * noticed.
    */
-  static Template compile(String template, Mustache.Escaper escape) {
+  static Template compile(String template, Mustache.Escaper escape, UnaryOperator<String> parts) {
     return Mustache.compiler()
         .withEscaper(escape)
-        .withLoader(name -> new StringReader(read(name)))
+        .withLoader(name -> new StringReader(parts.apply(name)))
         .strictSections(true)
         .emptyStringIsFalse(true)
         .compile(template);
+  }
+
+  /**
+   * Reads a template that a page includes. The {@code .txt} templates are paragraphs of Markdown
+   * that all documents share, so their code spans and links are translated.
+   */
+  private static String partOfPage(String name) {
+    return name.endsWith(".txt")
+        ? read(name)
+            .replaceAll("\\{(\\{\\{[^}]+}})}", "$1")
+            .replaceAll("<([^>]+)>", "<a href=\"$1\">$1</a>")
+            .replaceAll("`([^`]+)`", "<code>$1</code>")
+        : read(name);
   }
 
   public static String read(String name) {

@@ -43,12 +43,13 @@ class TemplatesTest {
   @Test
   void a_value_is_never_read_as_a_template() {
     assertThat(
-            Documents.compile("{{a}} {{{a}}}", text -> text)
+            Documents.compile("{{a}} {{{a}}}", text -> text, Documents::read)
                 .execute(Map.of("a", "{{>page.css}} $1")))
         .isEqualTo("{{>page.css}} $1 {{>page.css}} $1");
   }
 
   private static String fill(String template) {
-    return Documents.compile(template, text -> text.replace('&', '+')).execute(VALUES);
+    return Documents.compile(template, text -> text.replace('&', '+'), Documents::read)
+        .execute(VALUES);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the page of the agent's {@code ledger view} in a browser. */
+/** Checks the agent's pages in a browser, above all that of {@code ledger view}. */
 @Tag("full")
 class LedgerPageIT {
 
@@ -88,6 +88,11 @@ class LedgerPageIT {
   @Test
   void fitsAPhoneAndPaperWithoutAnyBoxThatScrolls() throws Exception {
     assertFits(written("ledger", "view", ledger.toString()));
+  }
+
+  @Test
+  void thePageForCustomersFitsToo() throws Exception {
+    assertFits(written("dictionary", "kafka", "--format", "html"));
   }
 
   private void assertFits(Path page) throws Exception {

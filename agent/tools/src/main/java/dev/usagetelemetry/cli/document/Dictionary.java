@@ -7,13 +7,15 @@ import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldType;
 import dev.usagetelemetry.model.FieldType.Foreign;
 import dev.usagetelemetry.model.Hook;
+import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.report.CommonField;
+import dev.usagetelemetry.report.FieldSet;
+import dev.usagetelemetry.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +38,9 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   private static final JsonNode STANDARD_MEANINGS =
       JsonMapper.shared().readTree(Documents.read("standard-fields.json"));
 
+  private static final JsonNode COMMON_FIELDS =
+      JsonMapper.shared().readTree(Documents.read("common-fields.json"));
+
   /**
    * The description of one field of a message.
    *
@@ -43,6 +48,7 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
    * @param about what the field means
    * @param why the purpose of collecting it, or empty if the profile names none
    * @param deprecations the deprecation of the whole field, or those of single values
+   * @param rounding how the jar makes the value less exact; empty if it does not
    */
   public record Entry(
       String key,
@@ -51,11 +57,14 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       String sample,
       String about,
       String why,
-      List<Deprecation> deprecations) {
+      List<Deprecation> deprecations,
+      String rounding) {
     String type() {
-      return hasLongList()
-          ? TypeDescriptions.withList(fieldType)
-          : TypeDescriptions.of(fieldType, unit);
+      var type =
+          hasLongList()
+              ? TypeDescriptions.withList(fieldType)
+              : TypeDescriptions.of(fieldType, unit);
+      return rounding.isEmpty() ? type : type + "; " + rounding;
     }
 
     /**
@@ -68,8 +77,24 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
       return (text + " " + String.join(" ", notes)).strip();
     }
 
-    private Entry describedAs(String text) {
-      return new Entry(key, fieldType, unit, sample, text, why, deprecations);
+    private Entry asSent(Settings settings) {
+      var hasReceipt = key.equals(CommonField.RECEIPT) && settings.hasReceipt();
+      var text = hasReceipt ? "New for each message" : about;
+      if (settings.precision() == Precision.EXACT) {
+        return new Entry(key, fieldType, unit, sample, text, why, deprecations, "");
+      }
+      // The examples of a profile's numbers are 3, which rounding never gives.
+      var rounded = key.equals("tag") ? "1.2.3" : sample.replaceFirst("(^|: )3\\b", "$12");
+      var common = COMMON_FIELDS.path(key);
+      return new Entry(
+          key,
+          fieldType,
+          unit,
+          common.path("roundedSample").asString(rounded),
+          text,
+          why,
+          deprecations,
+          common.path("rounding").asString(TypeDescriptions.rounding(key, fieldType)));
     }
 
     private boolean hasLongList() {
@@ -107,9 +132,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
 
   static Dictionary of(Profile profile, List<Profile> included) {
     var entries = entries(profile, profile.message());
-    var texts = JsonMapper.shared().readTree(Documents.read("common-fields.json"));
     for (var common : CommonField.of(profile, included)) {
-      var text = texts.get(common.key());
+      var text = COMMON_FIELDS.get(common.key());
       entries.add(
           new Entry(
               common.key(),
@@ -118,7 +142,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
               text.get("sample").asString(),
               text.get("about").asString(),
               text.get("why").asString(),
-              List.of()));
+              List.of(),
+              ""));
     }
     var components = new ArrayList<Dictionary>();
     for (var each : included) {
@@ -128,31 +153,20 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
   }
 
   /**
-   * Returns a copy with only the fields that have these keys, since a jar's settings may turn off
-   * fields such as ids or sizes.
+   * Returns a copy that describes the fields as a jar with these settings sends them, without those
+   * that the settings turn off, such as ids or sizes.
    */
-  Dictionary limitedTo(Set<String> fields) {
+  Dictionary asSent(FieldSet fields, Settings settings) {
     return new Dictionary(
         profile,
-        entries.stream().filter(entry -> fields.contains(entry.key())).toList(),
+        entries.stream()
+            .filter(entry -> fields.fields().containsKey(entry.key()))
+            .map(entry -> entry.asSent(settings))
+            .toList(),
         components.stream()
-            .map(component -> component.limitedTo(fields))
+            .map(component -> component.asSent(fields, settings))
             .filter(component -> !component.entries.isEmpty())
             .toList());
-  }
-
-  /**
-   * Returns a copy in which, if receipts are on, the description of {@code receipt} (a message's
-   * random id) no longer says that it needs a setting.
-   */
-  Dictionary withReceipts(boolean areOn) {
-    var all = new ArrayList<>(entries);
-    all.replaceAll(
-        each ->
-            areOn && each.key.equals(CommonField.RECEIPT)
-                ? each.describedAs("New for each message")
-                : each);
-    return new Dictionary(profile, all, components);
   }
 
   boolean hasComponents() {
@@ -214,7 +228,8 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
         sample(key, FieldType.of(field)),
         field.about().isEmpty() ? STANDARD_MEANINGS.path(key).asString("") : field.about(),
         profile.purposeOf(key),
-        field.deprecations());
+        field.deprecations(),
+        "");
   }
 
   /** Makes up an example value for a field of each kind. */

@@ -180,10 +180,7 @@ public final class DictionaryCommand extends Command {
   private static String document(Format format, Processing processing, String changes) {
     var profile = processing.dictionary().profile();
     return switch (format) {
-      case MARKDOWN ->
-          Documents.write(
-              "dictionary.md",
-              Dictionary.of(profile).withReceipts(processing.settings().hasReceipt()));
+      case MARKDOWN -> Documents.write("dictionary.md", processing);
       case JSON_SCHEMA -> SchemaHistory.ofThisJar(profile);
       case HTML -> Documents.write("what-we-collect.html", processing);
       case NOTICE -> Documents.write("notice.md", processing);

@@ -39,6 +39,12 @@ final class TypeDescriptions {
     return words("LISTED_BELOW").formatted(of(type));
   }
 
+  /** Describes how {@code precision=coarse} changes a profile's field; empty if it does not. */
+  static String rounding(String key, FieldType type) {
+    var kind = type.match(Enum::name, listed -> listed.listing().name(), FieldType.Foreign::code);
+    return WORDS.path("ROUNDING").path(key.equals("tag") ? key : kind).asString("");
+  }
+
   private static String tokens(FieldType.Listed type) {
     return LongList.isNeededFor(type)
         ? words("MANY").formatted(type.tokens().size())

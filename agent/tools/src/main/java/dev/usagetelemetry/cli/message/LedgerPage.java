@@ -112,7 +112,10 @@ record LedgerPage(
         messages.add(new Message(ofServer.get(i), i == 0 ? null : ofServer.get(i - 1), sent));
       }
     }
-    messages.sort(Comparator.comparing(message -> message.kept().time()));
+    messages.sort(
+        Comparator.comparing(
+            Message::kept,
+            Comparator.comparing(LedgerMessage::time).thenComparing(LedgerMessage::number)));
     Collections.reverse(messages);
     var total = new Counts("");
     var endpoints = new TreeMap<String, Counts>();

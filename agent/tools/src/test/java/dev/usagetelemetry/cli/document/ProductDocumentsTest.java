@@ -73,7 +73,7 @@ class ProductDocumentsTest {
                 "review.md", Map.of("processing", processing, "changes", "- added: jobs")),
             Documents.write("record.md", processing),
             Documents.write("notice.md", processing),
-            Documents.write("dictionary.md", processing.dictionary()))) {
+            Documents.write("dictionary.md", processing))) {
       assertThat(document.replaceAll("(?s)\n````\n.*?\n````\n", ""))
           .contains(ESCAPED)
           .doesNotContain(" <GmbH>", "A|B");
@@ -275,6 +275,47 @@ class ProductDocumentsTest {
     assertThat(document("review.md", withoutKey, VENDOR))
         .contains("which change at each start", "a single one is not deleted on request");
     assertThat(document("review.md", "kafka", VENDOR)).contains("which change every 90 days");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"review.md", "record.md", "notice.md", "dictionary.md", "what-we-collect.html"})
+  void every_document_says_who_collects_and_how_to_opt_out(String name) throws Exception {
+    var brand =
+        Map.of(
+            "company",
+            "Example Ltd",
+            "third-party",
+            "true",
+            "more-information",
+            "https://example.com/more",
+            "opt-out-variable",
+            "EXAMPLE_OPTOUT");
+
+    assertThat(document(name, "kafka", brand))
+        .contains(
+            "Example Ltd (not the maker of Apache Kafka) collects", "https://example.com/more")
+        .contains("EXAMPLE_OPTOUT", "DO_NOT_TRACK=true", "optout PID");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"review.md", "notice.md", "dictionary.md", "what-we-collect.html"})
+  void a_document_has_the_fields_as_the_jar_sends_them(String name) throws Exception {
+    var exact = document(name, "kafka", Map.of()).replace("<wbr>", "");
+    var coarse = document(name, "kafka", Map.of("precision", "coarse")).replace("<wbr>", "");
+    var strict = document(name, "kafka", Map.of("privacy", "strict")).replace("<wbr>", "");
+
+    assertThat(exact).contains("nodeId", "totalMemory", "javaVersion").doesNotContain("rounded");
+    assertThat(coarse)
+        .contains("nodeId", "totalMemory", "17179869184")
+        .doesNotContain("javaVersion");
+    assertThat(strict).doesNotContain("nodeId", "gossip", "totalMemory", "javaVersion");
+    for (var rounded : List.of(coarse, strict)) {
+      assertThat(rounded)
+          .contains(
+              "0, 1, 2, 5, 10", "count; rounded down", "time span; rounded down to whole hours")
+          .doesNotContain("`3`", ">3<", ": 3}", ".1234567", "1156b2752aaa28ea");
+    }
   }
 
   private static String document(String name, String profile, Map<String, String> brand)
