@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
+import dev.usagetelemetry.it.host.RealServer;
 import org.junit.jupiter.api.Test;
 
 /** A program that serves with Netty alone, a client, and a tool that listens for a moment. */
