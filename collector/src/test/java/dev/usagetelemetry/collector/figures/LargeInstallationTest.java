@@ -5,6 +5,7 @@ import static dev.usagetelemetry.collector.JobMq.TODAY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.duckdb.DuckDb;
@@ -23,9 +24,11 @@ import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +109,31 @@ class LargeInstallationTest {
     store(folder, 1, left, 60);
 
     assertThat(String.join("", Rule.of("dip").met(figures(folder, 20)))).isEqualTo(alert);
+  }
+
+  @Test
+  void the_time_in_which_uses_were_counted_weighs_each_installation_alike() throws Exception {
+    var product =
+        new JobMq(
+            folder.resolve("data"),
+            Files.writeString(folder.resolve("job-mq.json"), JobMq.withDeprecations().toString()));
+    var message =
+        """
+        {"uptime": "9.00:00:00", "countedFor": "%s", "backups": 0,
+         "cluster": {"nodeId": "%08d-0000-8000-8000-000000000000"},
+         "gossip": {"%08d-0000-8000-8000-000000000000": "Leader"}}
+        """;
+    product.store(
+        TODAY.minusDays(1),
+        IntStream.rangeClosed(1, 180)
+            .mapToObj(
+                node ->
+                    message.formatted(
+                        node <= 120 ? "1.00:00:00" : "01:00:00", node, Math.min(node, 121)))
+            .toList());
+
+    assertThat(FigureMetrics.text(product.figures(Policies.of(new Threshold(20)), TODAY)))
+        .containsPattern("deprecated_time_counted_percent\\{.*backups.*} 99\n");
   }
 
   @Tag("full")

@@ -128,8 +128,10 @@ class EveryChartIT {
               .doesNotContain("What has changed", "up from", "%, estimated", "stopped");
       case SILENT_FOR_20_DAYS ->
           assertThat(text)
-              .containsOnlyOnce("The messages have stopped: no finished day after " + LAST)
-              .contains("Used earlier", "share of installations until " + LAST)
+              .containsOnlyOnce("The messages stopped after " + LAST)
+              .contains(
+                  "last used on " + LAST + ", then the messages stopped",
+                  "share of installations until " + LAST)
               .doesNotContain(
                   "Active installations", "In use", "last 7 days", "latest three", "up from");
       case WITH_A_LARGE_CUSTOMER -> assertThat(text.contains("nodes on")).isEqualTo(!hidesNodes);

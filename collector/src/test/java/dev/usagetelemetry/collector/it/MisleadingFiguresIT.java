@@ -58,13 +58,11 @@ class MisleadingFiguresIT {
     store("tomcat", 4, 30, node -> "'version':'10.1.1'");
     store("h2", 1, 30, node -> "'version':'2.3.232'");
 
-    assertThat(open(PRIVATE, "tomcat"))
-        .contains("The messages have stopped: no finished day after 2026-11-23");
+    assertThat(open(PRIVATE, "tomcat")).contains("The messages stopped after 2026-11-23");
     assertThat(open(PRIVATE, "h2")).doesNotContain("stopped");
     assertThat(open(PUBLIC, "all.products"))
-        .contains(
-            "Apache Kafka is not counted here. The messages have stopped: no finished day after 2026-11-07")
-        .contains("Apache Tomcat: The messages have stopped");
+        .contains("Apache Kafka is not counted here. The messages stopped after 2026-11-07")
+        .contains("Apache Tomcat: The messages stopped");
   }
 
   @Test
