@@ -80,8 +80,12 @@ final class LiveFolder {
   Supplier<Documents> start(
       DayWriter writer, BooleanSupplier isReady, @Nullable RecentRefusals refusals) {
     ArchiveMaintenance.start(archive, writer, keep);
+    var maker =
+        inputs.derived(now -> new FiguresMaker(data, now.chosen(), rules.with(now.catalog())));
     var thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "page"));
-    var page = new CurrentPage(() -> figures(writer), writer::writes, refusals, thread, clock);
+    var page =
+        new CurrentPage(
+            () -> figures(maker.get(), writer), writer::writes, refusals, thread, clock);
     metrics.gauge("telemetry.page.failed", page, each -> each.hasFailed() ? 1 : 0);
     Polling.start(
         () -> {
@@ -101,11 +105,9 @@ final class LiveFolder {
                 .with(now.notices()));
   }
 
-  private Figures figures(DayWriter writer)
+  private Figures figures(FiguresMaker maker, DayWriter writer)
       throws IOException, SQLException, InterruptedException, CurrentPage.Explained {
-    var now = inputs.state();
     var today = LocalDate.now(clock);
-    var maker = new FiguresMaker(data, now.chosen(), rules.with(now.catalog()));
     try {
       return archive.read(
           today, rules.threshold().hidesNothing(), writer, files -> maker.make(files, today));

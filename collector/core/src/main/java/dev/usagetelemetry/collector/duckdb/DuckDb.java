@@ -61,11 +61,27 @@ public final class DuckDb {
   public static void expectColumns(Connection connection, int columns) throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.execute(
-          "SET disabled_optimizers = " + quoteLiteral(columns > MANY_COLUMNS ? "join_order" : ""));
+          "SET GLOBAL disabled_optimizers = "
+              + quoteLiteral(columns > MANY_COLUMNS ? "join_order" : ""));
       // Cache Parquet metadata, because many queries open the same files. For wide files, the cache
       // would take too much memory.
       statement.execute("SET GLOBAL parquet_metadata_cache = " + (columns <= MANY_COLUMNS));
     }
+  }
+
+  /**
+   * Tunes a database for tables so small that a second thread, or an optimizer that only saves work
+   * for each row, costs more time than it saves.
+   */
+  public static void expectFewRows(Connection connection) throws SQLException {
+    execute(
+        connection,
+        """
+        SET GLOBAL threads = 1;
+        SET GLOBAL parquet_metadata_cache = true;
+        SET GLOBAL disabled_optimizers = 'join_order,build_side_probe_side,statistics_propagation,\
+        compressed_materialization,common_subexpressions,common_subplan,common_aggregate,column_lifetime'
+        """);
   }
 
   /**

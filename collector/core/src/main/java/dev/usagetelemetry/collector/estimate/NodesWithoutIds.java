@@ -99,7 +99,7 @@ final class NodesWithoutIds {
      * days.
      */
     double aged(int days) {
-      return List.of(first, second, third, fourth, fifth).get(days);
+      return new double[] {first, second, third, fourth, fifth}[days];
     }
   }
 

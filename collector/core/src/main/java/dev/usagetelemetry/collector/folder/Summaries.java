@@ -130,7 +130,7 @@ public final class Summaries {
   }
 
   private void write(LocalDate day) throws IOException {
-    var incomplete = data.scratch().resolve("summary.json");
+    var incomplete = data.scratch().resolve(product + "-summary.json");
     Files.write(incomplete, JSON.writeValueAsBytes(days.get(day)));
     try {
       // Keep the cache file only if this process runs as the owner of the data. If root had written

@@ -49,8 +49,18 @@ public final class FieldRows {
   }
 
   /**
-   * Returns one row for each field and group of messages, in batches of fields. That is much faster
-   * than grouping the rows of {@link #of}.
+   * Returns the same rows as {@link #grouped}. Its query is far shorter, and so faster for up to
+   * some thousand messages.
+   */
+  public static List<Relation> groupedFew(
+      Relation messages, String keys, UnaryOperator<String> aggregates, List<SchemaField> fields) {
+    var columns = String.join(", ", keys, PLACE, aggregates.apply(VALUE));
+    return of(messages, "*", fields).stream().map(rows -> rows.grouped(columns)).toList();
+  }
+
+  /**
+   * Returns one row for each field and group of messages, in batches of fields. For many messages,
+   * that is much faster than grouping the rows of {@link #of}.
    *
    * @param keys the SQL columns by which the messages are grouped
    * @param aggregates maps a field's column to its SQL aggregates, each written as {@code name:

@@ -7,12 +7,10 @@ import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.population.Messages;
-import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Completeness;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
-import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,13 +44,10 @@ public final class ServicesMaker {
     this.risks = new ServiceRisks(products, policy, today);
   }
 
-  /** Reads the services that run a product, if service labels may be shown. */
-  public void add(Product product, Messages days) throws SQLException {
-    if (policy.withServices()) {
-      var own = Sighting.of(product, days);
-      sightings.addAll(own);
-      unread += own.isEmpty() ? 0 : own.get(0).ofProduct() - own.size();
-    }
+  /** Adds the sightings of one product. */
+  public void add(List<Sighting> own) {
+    sightings.addAll(own);
+    unread += own.isEmpty() ? 0 : own.get(0).ofProduct() - own.size();
   }
 
   /**

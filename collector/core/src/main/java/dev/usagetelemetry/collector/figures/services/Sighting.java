@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the number of nodes on the day that had most
  * @param ofProduct the number of all sightings of the product, including those beyond the limit
  */
-record Sighting(
+public record Sighting(
     String product,
     @Nullable String service,
     @Nullable String version,
@@ -64,7 +64,7 @@ record Sighting(
    * Returns a product's recent nodes in groups by service and versions, the latest first, and at
    * most {@link #MAX_SIGHTINGS} groups.
    */
-  static List<Sighting> of(Product product, Messages days) throws SQLException {
+  public static List<Sighting> of(Product product, Messages days) throws SQLException {
     var messages = days.latestOfEachNode();
     var present = messages.columns();
     UnaryOperator<String> column =

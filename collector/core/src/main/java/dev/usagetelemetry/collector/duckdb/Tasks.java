@@ -1,0 +1,47 @@
+package dev.usagetelemetry.collector.duckdb;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+
+/** Runs tasks that query DuckDB on several threads. */
+public final class Tasks {
+
+  public interface Task<T> {
+    void run(T input) throws SQLException;
+  }
+
+  private Tasks() {}
+
+  /** Runs the task for each input. After all have ended, it throws the first failure unchanged. */
+  public static <T> void runAll(List<T> inputs, int threads, Task<T> task) throws SQLException {
+    var pool = Executors.newFixedThreadPool(threads);
+    try {
+      var calls =
+          inputs.stream()
+              .<Callable<T>>map(
+                  input ->
+                      () -> {
+                        task.run(input);
+                        return input;
+                      });
+      for (var ended : pool.invokeAll(calls.toList())) {
+        ended.get();
+      }
+    } catch (ExecutionException failure) {
+      if (failure.getCause() instanceof SQLException own) {
+        throw own;
+      }
+      throw failure.getCause() instanceof RuntimeException own
+          ? own
+          : new IllegalStateException(failure.getCause());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new SQLException("interrupted", interrupted);
+    } finally {
+      pool.shutdown();
+    }
+  }
+}
