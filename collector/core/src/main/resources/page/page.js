@@ -1,4 +1,4 @@
-// Shows what the address asks for: #PRODUCT/CHART?days=30&find=java. In place of a chart, "all" opens everything.
+// Shows what the address asks for: #PRODUCT/CHART?days=30&find=java&cross=ID. In place of a chart, "all" opens everything.
 // An address without a product shows the first view.
 (function () {
   'use strict';
@@ -7,6 +7,8 @@
   var method = document.getElementById('how.counted');
   var period = document.getElementById('period');
   var search = document.getElementById('search');
+  var controls = document.querySelector('main > .controls');
+  var missing = document.getElementById('missing');
   var section, product, charts, linked;
   var openedBySearch = [];
 
@@ -48,13 +50,14 @@
     return !element.closest('[hidden], details:not([open])');
   }
 
+  function chooseCross(id) {
+    all(section, '.crosses select').forEach(function (chooser) {
+      chooser.replaceChildren.apply(chooser, product.crosses.map(function (chart) { return new Option(chart.title, chart.id, false, chart.id === id); }));
+    });
+  }
+
   function chosenCross(figure) {
-    var chooser = figure.querySelector('select');
-    if (!chooser.options.length) {
-      product.crosses.forEach(function (chart) { chooser.add(new Option(chart.title, chart.id)); });
-      chooser.addEventListener('change', drawOpen);
-    }
-    var chart = product.crosses[chooser.selectedIndex];
+    var chart = product.crosses[figure.querySelector('select').selectedIndex];
     figure.querySelector('.drawing + p').textContent = chart.words;
     return chart;
   }
@@ -64,7 +67,7 @@
     all(section, '.drawing').filter(isInView).forEach(function (element) {
       var figure = element.closest('figure');
       var chart = inPeriod(charts.get(element.dataset.chart) || chosenCross(figure));
-      var look = [chart.id, chart.rows.length, element.offsetWidth, getComputedStyle(element).color].join();
+      var look = [chart.id, chart.rows.length, element.offsetWidth].join();
       var table = figure.querySelector('.scroll');
       if (element.look !== look) { Charts.draw(element, chart, product); }
       element.look = look;
@@ -82,27 +85,43 @@
     return closed;
   }
 
-  function searchText(figure) {
-    var chart = charts.get(figure.dataset.name);
-    if (!chart) { return figure.textContent + all(figure, '[data-feature]').map(function (each) { return each.dataset.feature; }); }
-    var unused = all(figure, '.unused p').map(function (tokens) { return tokens.textContent; });
-    return [chart.id, chart.title, chart.words, isOverTime(chart) ? chart.columns : Charts.labels(chart), unused].join(' ');
+  // A chart is also found by the headings above it, and by the lines of "Needs attention" that lead to it.
+  function searchText(part) {
+    var name = part.dataset.name;
+    var chart = charts.get(name);
+    var headings = all(section, 'details.topic, .count').filter(function (group) { return group.contains(part); })
+      .map(function (group) { return group.firstElementChild; });
+    var alerts = all(section, '.attention a').filter(function (link) { return decodeURI(link.hash).split(/[/?]/)[1] === name; });
+    var own = chart
+      ? [chart.id, chart.title, chart.words, chart.columns, isOverTime(chart) ? '' : Charts.labels(chart)].concat(all(part, 'figcaption, .unused p').map(spacedText))
+      : [spacedText(part), part.dataset.keywords, all(part, '[data-feature]').map(function (each) { return each.dataset.feature; })];
+    return own.concat(headings.concat(alerts).map(spacedText)).join(' ');
+  }
+
+  // Unlike textContent, this keeps the texts of neighboring cells apart.
+  function spacedText(node) {
+    return node.nodeType === Node.TEXT_NODE ? node.data : Array.from(node.childNodes, spacedText).join(' ');
+  }
+
+  // A version is one word: "4.1" finds 4.1.2, but neither 4.10 nor 3.4.1. A field's path may be typed in any order.
+  function patterns(typed) {
+    return typed.split(/\s+/).flatMap(function (word) { return /^\d/.test(word) ? word.replace(/\.x?$/, '') : word.split('.'); }).filter(Boolean).map(function (word) {
+      var literal = word.replace(/[^\w]/g, '\\$&');
+      return new RegExp(/^\d/.test(word) ? '(^|[^\\d.])' + literal + '(?!\\d)' : literal, 'i');
+    });
   }
 
   function find() {
-    var words = search.value.toLowerCase().split(/[\s.]+/).filter(Boolean);
-    var found = all(section, 'figure').filter(function (figure) {
-      var text = searchText(figure).toLowerCase();
-      return words.every(function (word) { return text.includes(word); });
-    });
-    all(section, 'figure, details.topic').forEach(function (part) {
+    var words = patterns(search.value);
+    function hasAllWords(text) { return words.every(function (word) { return word.test(text); }); }
+    var found = all(section, 'figure, .attention, .news').filter(function (part) { return !words.length || hasAllWords(searchText(part)); });
+    all(section, 'figure, .attention, .news, details.topic').forEach(function (part) {
       part.hidden = !found.some(function (figure) { return part.contains(figure); });
     });
     openedBySearch.forEach(function (topic) { topic.open = false; });
     openedBySearch = words.length ? found.flatMap(reveal) : [];
     all(section, '.exposure details:not([open])').forEach(function (list) {
-      var text = list.textContent.toLowerCase();
-      list.open = words.length > 0 && words.every(function (word) { return text.includes(word); });
+      list.open = words.length > 0 && hasAllWords(spacedText(list));
       if (list.open) { openedBySearch.push(list); }
     });
     // An advisory that is not found may be of something that was not checked.
@@ -113,13 +132,17 @@
   }
 
   function address(id, name, words) {
-    var choices = [['days', period.value], ['find', words]].filter(function (choice) { return choice[1]; });
+    var chooser = id === section.id && section.querySelector('.crosses select');
+    var choices = [['days', period.value], ['find', words], ['cross', chooser && chooser.selectedIndex > 0 && chooser.value]].filter(function (choice) { return choice[1]; });
     return '#' + id + (name ? '/' + encodeURI(name) : '') + (choices.length ? '?' + new URLSearchParams(choices) : '');
   }
 
   // Each link keeps the period, and one to another product also the search.
   function updateLinks() {
-    all(section, 'figcaption a').forEach(function (link) { link.hash = address(section.id, link.closest('figure').dataset.name); });
+    all(document, 'main a[href^="#"]:not([download])').forEach(function (link) {
+      var path = decodeURI(link.hash.slice(1).split('?')[0]).split('/');
+      link.setAttribute('href', address(path[0], path.slice(1).join('/')));
+    });
     all(document, 'nav a').forEach(function (link) {
       if (link.dataset.view !== 'services') { link.hash = address(link.dataset.view, '', search.value); }
       link.setAttribute('aria-current', String(views.some(function (view) { return !view.hidden && nameOf(view) === link.dataset.view; })));
@@ -138,11 +161,20 @@
     var parts = location.hash.slice(1).split('?');
     var path = new URLSearchParams('path=' + parts[0]).get('path').split('/');
     var choices = new URLSearchParams(parts[1]);
-    var view = sections.concat(views).find(function (each) { return nameOf(each) === path[0]; }) || (path[1] || parts[1] ? sections[0] : views[0]);
+    var named = views.find(function (each) { return nameOf(each) === path[0]; });
+    missing.hidden = Boolean(named) || !path[0] || path[0] === method.id;
+    missing.querySelector('b').textContent = path[0];
+    if (!missing.hidden) {
+      path = [];
+      choices.delete('find');
+      scrollTo(0, 0);
+    }
+    var view = named || (missing.hidden && (path[1] || parts[1]) ? sections[0] : views[0]);
     section = sections.includes(view) ? view : sections[0];
     product = Charts.figures.products.find(function (each) { return each.id === section.id; });
     charts = new Map(product.charts.concat(product.trends).map(function (chart) { return [chart.id, chart]; }));
     linked = path[1];
+    chooseCross(choices.get('cross'));
     // The table of services has its own search.
     if (nameOf(view) !== 'services') {
       period.value = choices.get('days');
@@ -156,10 +188,13 @@
     all(section, 'figure').forEach(function (figure) {
       if (figure.classList.toggle('linked', figure.dataset.name === linked) || linked === 'all') { reveal(figure); }
     });
+    if (linked === 'all') { all(section, '.exposure details, details.unused').forEach(function (list) { list.open = true; }); }
     if (linked && linked !== 'all' && !section.querySelector('.linked')) {
       document.getElementById('found').textContent = 'The chart of this link is not shown. It may have too few installations.';
     }
     updateLinks();
+    // On a phone, the tabs scroll sideways.
+    all(document, 'nav [aria-current=true]').forEach(function (tab) { tab.parentElement.scrollLeft = tab.offsetLeft - innerWidth / 3; });
     drawOpen();
     all(section, '.linked').forEach(function (figure) {
       figure.scrollIntoView();
@@ -177,10 +212,13 @@
   }
 
   show();
-  period.addEventListener('change', choose);
+  all(document, '#period, .crosses select').forEach(function (select) { select.addEventListener('change', choose); });
   search.addEventListener('input', afterAPause(choose));
   document.addEventListener('toggle', drawOpen, true);
-  addEventListener('hashchange', show);
+  addEventListener('hashchange', function () {
+    show();
+    // The browser would go on in the product's section, which comes after Period and Find.
+    if (!linked && !controls.hidden) { controls.focus({ preventScroll: true }); }
+  });
   addEventListener('resize', afterAPause(drawOpen));
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', drawOpen);
 })();

@@ -101,7 +101,7 @@ final class Browser {
             log,
             log,
             "--remote-debugging-port=0",
-            "--host-resolver-rules=MAP * ~NOTFOUND",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
             "about:blank");
     try {
       var file = folder.resolve("chromium").resolve("DevToolsActivePort");

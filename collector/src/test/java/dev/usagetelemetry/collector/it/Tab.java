@@ -70,7 +70,17 @@ final class Tab implements AutoCloseable {
         Map.of("width", width, "height", 1000, "deviceScaleFactor", 1, "mobile", false));
     call(
         "Emulation.setEmulatedMedia",
-        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colors))));
+        Map.of(
+            "media",
+            "",
+            "features",
+            List.of(Map.of("name", "prefers-color-scheme", "value", colors))));
+  }
+
+  /** Switches to the styles for paper, which is light whatever the screen is. */
+  void emulatePaper() throws Exception {
+    var light = Map.of("name", "prefers-color-scheme", "value", "light");
+    call("Emulation.setEmulatedMedia", Map.of("media", "print", "features", List.of(light)));
   }
 
   /** Loads a page anew, as for somebody who was sent its address. */
