@@ -250,9 +250,21 @@ public sealed interface Consent {
     }
   }
 
-  /** Only an endpoint is missing, so a ledger's copy of the message may be sent later. */
-  record NoEndpoint(@Nullable Policy policy, OptIn.@Nullable Yes yes, @Nullable Consent now)
-      implements Consent {
+  /**
+   * Only an endpoint is missing, so a ledger's copy of the message may be sent later. This is no
+   * record, whose generated methods would cost a starting server metaspace.
+   */
+  final class NoEndpoint implements Consent {
+    private final @Nullable Policy policy;
+    private final OptIn.@Nullable Yes yes;
+    private final @Nullable Consent now;
+
+    public NoEndpoint(@Nullable Policy policy, OptIn.@Nullable Yes yes, @Nullable Consent now) {
+      this.policy = policy;
+      this.yes = yes;
+      this.now = now;
+    }
+
     @Override
     public MessageLimits limits() {
       return new MessageLimits(policy, yes, now == null ? null : now.limits());
