@@ -34,8 +34,14 @@ final class Oracle {
   /** The nodes of the active installations, as the figures have them. */
   final long allNodes;
 
-  private Oracle(World world, Verdict verdict, JsonNode product, long allNodes) {
-    this.allNodes = allNodes;
+  /** Whether the page says that it leaves out nodes, now or on earlier days. */
+  final boolean hasLargeInstallation;
+
+  private Oracle(World world, Verdict verdict, JsonNode figures) {
+    var product = figures.at("/products/0");
+    this.hasLargeInstallation =
+        find(figures.path("notes"), "cause", "LARGE_INSTALLATION").isObject();
+    this.allNodes = figures.at("/inventory/nodes").asLong(0);
     this.world = world;
     this.verdict = verdict;
     this.product = product;
@@ -96,7 +102,7 @@ final class Oracle {
         mostOnADay);
     var page = published.page();
     if (product.isObject()) {
-      var oracle = new Oracle(world, verdict, product, figures.at("/inventory/nodes").asLong(0));
+      var oracle = new Oracle(world, verdict, figures);
       new PictureChecks(oracle, page).judge();
       page = new FirstScreenChecks(oracle).judge(page);
       page = new RiskChecks(oracle).rangesOfStates(page);

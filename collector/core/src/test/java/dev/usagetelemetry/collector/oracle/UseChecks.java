@@ -4,11 +4,13 @@ import static dev.usagetelemetry.collector.oracle.Verdict.count;
 import static dev.usagetelemetry.collector.oracle.Verdict.installations;
 import static dev.usagetelemetry.collector.oracle.Verdict.shares;
 import static dev.usagetelemetry.collector.oracle.Verdict.text;
+import static java.util.stream.Collectors.averagingLong;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.oracle.Active.Unit;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
@@ -250,14 +252,22 @@ final class UseChecks {
             .filter(day -> !day.isBefore(world.days().firstKey()))
             .map(day -> world.on(day).stream().filter(each -> each.value(field) != null).toList())
             .toList();
+    // Beside a very large installation, each installation has the same weight.
+    Function<Message, Object> unit =
+        oracle.hasLargeInstallation ? each -> each.server().cluster() : each -> each;
     ToDoubleFunction<List<Message>> counted =
         day ->
             day.stream()
-                    .mapToLong(each -> Math.min(each.countedFor(), Server.DAY))
-                    .average()
-                    .orElse(0)
-                * 100
-                / Server.DAY;
+                .collect(
+                    groupingBy(
+                        unit, averagingLong(each -> Math.min(each.countedFor(), Server.DAY))))
+                .values()
+                .stream()
+                .mapToDouble(seconds -> 100 * seconds / Server.DAY)
+                .average()
+                .orElse(0);
+    // A cluster weighs less on a day on which only some of its nodes report.
+    var error = oracle.hasLargeInstallation ? 2 : 0;
     // A day with too few installations counts as not at all.
     verdict.between(
         "the time counted of " + field,
@@ -270,8 +280,9 @@ final class UseChecks {
                             : counted.applyAsDouble(day))
                 .average()
                 .orElseThrow()
-            - 1,
-        Math.max(1, days.stream().mapToDouble(counted).average().orElseThrow() + 0.1));
+            - 1
+            - error,
+        Math.max(1, days.stream().mapToDouble(counted).average().orElseThrow() + 0.1 + error));
   }
 
   void use(JsonNode use) {

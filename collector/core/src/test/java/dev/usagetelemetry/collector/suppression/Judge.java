@@ -547,7 +547,7 @@ final class Judge {
         size.applyAsLong(who.negate().and(version(List.of("absent")))),
         size.applyAsLong(who.and(open)),
         size.applyAsLong(open),
-        Stream.of(who.negate(), who.and(open), who.negate().and(open))
+        Stream.of(who.negate(), who.and(open), who.negate().and(open), version(List.of("absent")))
             .anyMatch(
                 few -> count(on(day).and(few)) < minGroup && size.applyAsLong(few) >= minGroup));
   }

@@ -62,8 +62,11 @@ record Part(
       var known = all - part - withoutVersion;
       var rest =
           rounded(withoutVersion, all, minGroup) + (known == 0 ? 0 : rounded(known, all, minGroup));
-      var ofThree = 100.0 * shown / (shown + rest);
-      percents.addAll(List.of((long) Math.floor(ofThree), (long) Math.ceil(ofThree)));
+      // A part that consists of whole bars is not rounded.
+      for (var count : List.of(shown, part - openPart + ofOpenBars)) {
+        var ofThree = 100.0 * count / (count + rest);
+        percents.addAll(List.of((long) Math.floor(ofThree), (long) Math.ceil(ofThree)));
+      }
     }
     // The lower end of a range.
     var least =
