@@ -82,7 +82,7 @@ final class Eligibility {
       return false;
     }
     var command = process.property("sun.java.command");
-    return !server.stillServes() || (command != null && Tools.isTool(command));
+    return !Listeners.stillServes(server) || (command != null && Tools.isTool(command));
   }
 
   /**

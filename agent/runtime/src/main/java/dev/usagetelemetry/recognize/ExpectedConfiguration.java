@@ -47,7 +47,7 @@ public final class ExpectedConfiguration {
     var sincePort = reporting.nanosSinceFirstStart() + (followsPort ? ServingTime.STEADY : 0);
     var isBarePort =
         followsPort
-            || reporting.hasStartedByListening()
+            || Listeners.haveStarted(reporting)
             || profiles.isGuess(profiles.header(reporting.profile()));
     if (!isBarePort || sincePort >= GracePeriod.USUAL.nanos() || isCaptured()) {
       return false;
@@ -69,7 +69,7 @@ public final class ExpectedConfiguration {
   private boolean isCaptured() {
     for (var server : servers.values()) {
       if (server.configurationHooks().stream().anyMatch(server::hasCaptured)
-          && !Starters.isStarting(server, servers.values())) {
+          && !StartingThreads.isStarting(server, servers.values())) {
         return true;
       }
     }

@@ -36,7 +36,7 @@ final class Platforms {
   }
 
   static boolean serves(Server server) {
-    return server.isRunning() && server.stillServes();
+    return server.isRunning() && Listeners.stillServes(server);
   }
 
   /** Returns a server that shows an open port; null if no port is open. */
@@ -72,7 +72,7 @@ final class Platforms {
   boolean isStartingAbove(@Nullable Server platform) {
     for (var server : loaded()) {
       if ((platform == null || outranks(server, platform))
-          && Starters.isStarting(server, servers.values())) {
+          && StartingThreads.isStarting(server, servers.values())) {
         return true;
       }
     }

@@ -3,6 +3,7 @@ package dev.usagetelemetry.recognize;
 import dev.usagetelemetry.settings.ProcessValues;
 import dev.usagetelemetry.settings.Settings;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,6 @@ public final class ServerChoice {
   private final Settings settings;
   private final Starts starts;
   private final Eligibility eligibility;
-  private final Ranking ranking;
 
   /** Creates the choice among {@code servers}, a growing map from profile ids to servers. */
   public ServerChoice(
@@ -35,12 +35,24 @@ public final class ServerChoice {
     this.settings = settings;
     this.starts = new Starts(profiles, servers, settings.brandedFor());
     this.eligibility = new Eligibility(profiles, settings, process);
-    this.ranking = new Ranking(profiles, settings.brandedFor());
+  }
+
+  private Ranking ranking() {
+    return new Ranking(profiles, settings.brandedFor());
+  }
+
+  /** Returns the best candidate, or null. Most starts have one, and need not load the ranking. */
+  private @Nullable Server bestOf(List<Server> servers) throws IOException {
+    var candidates = eligibility.candidatesAmong(servers);
+    if (candidates.size() > 1) {
+      return ranking().best(candidates);
+    }
+    return candidates.isEmpty() ? null : candidates.get(0);
   }
 
   /** Returns the best of the started servers that may report; null if there is none. */
   @Nullable Server best() throws IOException {
-    var best = ranking.best(eligibility.candidatesAmong(starts.started()));
+    var best = bestOf(starts.started());
     return best != null && eligibility.mayReport(best) ? best : null;
   }
 
@@ -64,14 +76,14 @@ public final class ServerChoice {
   public @Nullable Server bestKnown() throws IOException {
     // In the other order, a server that starts between the two lists would be in neither.
     var loaded = starts.loaded();
-    var started = ranking.best(eligibility.candidatesAmong(starts.started()));
-    return started != null ? started : ranking.best(eligibility.candidatesAmong(loaded));
+    var started = bestOf(starts.started());
+    return started != null ? started : bestOf(loaded);
   }
 
   GracePeriod gracePeriodOf(Server best) throws IOException {
     var isBetterLoaded = false;
     for (var loaded : eligibility.candidatesAmong(starts.loaded())) {
-      isBetterLoaded |= ranking.outranks(loaded, best);
+      isBetterLoaded |= ranking().outranks(loaded, best);
     }
     return GracePeriod.of(profiles.header(best.profile()), isBetterLoaded, profiles, settings);
   }
@@ -83,7 +95,7 @@ public final class ServerChoice {
   boolean isBetterStarting(@Nullable Server best) throws IOException {
     for (var server : starts.all()) {
       if (eligibility.mayReport(server)
-          && (best == null || ranking.outranks(server, best))
+          && (best == null || ranking().outranks(server, best))
           && starts.isUnderWay(server)) {
         return true;
       }

@@ -29,7 +29,7 @@ final class ServingTime {
    * @param server null if nothing serves now, which gives 0
    */
   long check(@Nullable Server server, long now) {
-    var open = server == null ? List.of() : server.listeners();
+    var open = server == null ? List.of() : Listeners.of(server);
     if (server == null || server != observed || !continuesIn(open)) {
       observed = server;
       since = now;

@@ -1,11 +1,10 @@
 package dev.usagetelemetry.recognize;
 
 import dev.usagetelemetry.model.JvmClasses;
-import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out from thread stacks whether a server is starting, and which code has started it. */
+/** Finds out from the stack of its start which code has started a server. */
 public final class Starters {
 
   /**
@@ -18,36 +17,6 @@ public final class Starters {
   private static final List<String> FOUNDATIONS = List.of("org.apache.", "org.eclipse.");
 
   private Starters() {}
-
-  /**
-   * Returns whether a server that has not started yet is starting: a thread is inside one of its
-   * hooked classes. Only the threads that have loaded or started a server are inspected, since a
-   * full thread dump would pause the host application.
-   */
-  static boolean isStarting(Server server, Collection<Server> all) {
-    if (server.hasEverStarted() || server.cannotDetectStart()) {
-      return false;
-    }
-    for (var each : all) {
-      for (var thread : each.threads()) {
-        if (isInside(server, thread.getStackTrace())) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static boolean isInside(Server server, StackTraceElement[] stack) {
-    for (var hook : server.hooks()) {
-      for (var frame : stack) {
-        if (Server.isOfThisProduct(hook) && frame.getClassName().equals(hook.className())) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
 
   /**
    * Returns whether only code of the server's own project has started it, from the main method on,

@@ -80,13 +80,14 @@ final class Starts {
    * show that, since such a profile has no start of its own.
    */
   boolean isUnderWay(Server server) {
-    return !profiles.isShort(server.profile()) && Starters.isStarting(server, servers.values());
+    return !profiles.isShort(server.profile())
+        && StartingThreads.isStarting(server, servers.values());
   }
 
   /** Returns whether any server serves, even one that may not report. A component is no server. */
   boolean isAnythingServing() throws IOException {
     for (var server : servers.values()) {
-      if (server.stillServes() && rank(server) != Rank.COMPONENT) {
+      if (Listeners.stillServes(server) && rank(server) != Rank.COMPONENT) {
         return true;
       }
     }
