@@ -37,9 +37,9 @@ public final class CurrentPage {
   private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
 
   /** Once a page exists, a reader waits for the next only if rendering usually takes less. */
-  private static final Duration MAX_QUICK_RENDERING = Duration.ofSeconds(5);
+  private static final Duration MAX_QUICK_RENDERING = Duration.ofSeconds(10);
 
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
   /**
    * A token bucket limits the renderings for new messages: it holds this much rendering time, and

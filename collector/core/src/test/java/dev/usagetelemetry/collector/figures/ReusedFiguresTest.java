@@ -10,6 +10,7 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.Period;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class ReusedFiguresTest {
     product = new JobMq(folder, JobMq.SCHEMA);
     product.store(YESTERDAY.minusDays(1), message("1.0.0"));
     product.store(YESTERDAY, message("2.0.0"));
+    new Archive(product.data(), product.products()).tidy(JobMq.TODAY, Period.ofYears(1));
     maker = new FiguresMaker(product.data(), product.products(), Policies.of(new Threshold(1)));
     first = again(JobMq.TODAY);
   }
