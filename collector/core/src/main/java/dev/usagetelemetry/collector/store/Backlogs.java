@@ -36,7 +36,7 @@ public final class Backlogs {
               coalesce(TRY_CAST(regexp_extract(body, '${pair}', 1) AS UUID), node) AS own
             FROM messages WHERE ${ofProduct}),
           held AS MATERIALIZED (
-            SELECT place, node, first(node) OVER (PARTITION BY own ORDER BY place) AS holder
+            SELECT place, node, own, first(node) OVER (PARTITION BY own ORDER BY place) AS holder
             FROM keyed),
           parents AS MATERIALIZED (SELECT node, arg_min(holder, place) AS parent FROM held GROUP BY 1),
           roots AS (
@@ -44,7 +44,8 @@ public final class Backlogs {
             UNION ALL SELECT child.node, root, depth + 1
             FROM parents child JOIN roots ON child.parent = roots.node
             WHERE child.node <> child.parent AND depth < 100)
-          SELECT place, coalesce(root, holder) AS node FROM held LEFT JOIN roots ON roots.node = holder
+          SELECT place, own, coalesce(root, holder) AS node
+          FROM held LEFT JOIN roots ON roots.node = holder
           """);
 
   private static final String PAIR = "\"" + OWN_KEY + "\":\"([^\"]*)\"";
@@ -68,19 +69,21 @@ public final class Backlogs {
 
   /**
    * Returns an SQL FROM item for a product's messages in a range of a day's DuckDB file, with the
-   * columns {@code node}, {@code body} and {@code place} (the order of arrival). It is valid until
-   * the next call with this connection.
+   * columns {@code node}, {@code body}, {@code place} (the order of arrival) and {@code salt}. The
+   * salt tells apart the messages of a backlog that have the same body, and is otherwise empty. The
+   * item is valid until the next call with this connection.
    */
   static String messages(Connection day, String ofProduct, Rows.Range range) throws SQLException {
     var stored =
-        "(SELECT node, body, rowid AS place FROM messages WHERE %s AND %s)"
+        "(SELECT node, body, rowid AS place, '' AS salt FROM messages WHERE %s AND %s)"
             .formatted(ofProduct, range.condition());
     var marked = "SELECT 1 FROM %s WHERE contains(body, '%s') LIMIT 1".formatted(stored, OWN_KEY);
     if (Rows.of(day, marked).isEmpty()) {
       return stored;
     }
     DuckDb.execute(day, MOVED.with("pair", PAIR).with("ofProduct", ofProduct).sql());
-    return ("(SELECT moved.node, regexp_replace(body, '%1$s,|,?%1$s', '') AS body, place"
+    return ("(SELECT moved.node, regexp_replace(body, '%1$s,|,?%1$s', '') AS body, place,"
+            + " CASE WHEN own = moved.node THEN '' ELSE own::VARCHAR END AS salt"
             + " FROM %2$s JOIN moved USING (place))")
         .formatted(PAIR, stored);
   }

@@ -35,10 +35,10 @@ public final class MergedMessages {
 
   /**
    * SQL for a message's fingerprint: the first 32 bits of the MD5 of its body without the arrival
-   * time. DuckDB's own hash function may change between versions.
+   * time, and of its salt. DuckDB's own hash function may change between versions.
    */
   private static final String FINGERPRINT =
-      "('0x' || md5(regexp_replace(body, %s, ''))[1:8])::UINTEGER"
+      "('0x' || md5(regexp_replace(body, %s, '') || salt)[1:8])::UINTEGER"
           .formatted(DuckDb.quoteLiteral(StoredMessage.ARRIVAL));
 
   /**
@@ -100,8 +100,7 @@ public final class MergedMessages {
    * {@code body} and {@link #FINGERPRINTS}. The query is valid until the next call with this
    * connection.
    *
-   * @param messages an SQL FROM item with the columns {@code node}, {@code body} and {@code place}
-   *     (the order of arrival)
+   * @param messages an SQL FROM item, as {@link Backlogs#messages} returns it
    * @param older the Parquet file of the same day, if it exists
    * @param observer is called with each result for a node that needed merging
    */
