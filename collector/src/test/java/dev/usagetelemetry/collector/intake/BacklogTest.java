@@ -81,8 +81,22 @@ class BacklogTest {
     assertThat(rows("to_json(messages)").toString()).doesNotContain("mark", "Key");
   }
 
+  @Test
+  void two_messages_with_the_same_body_both_count_and_a_repeated_one_does_not() throws Exception {
+    for (var mark : List.of("a", "b")) {
+      post(mark, 2, "Monday");
+      post(mark, 2, "Tuesday");
+    }
+
+    assertThat(rows("\"transactions.Commit\"")).hasToString("[[20]]");
+  }
+
   private void post(String mark, int number) throws Exception {
-    var headers = MultiMap.caseInsensitiveMultiMap().add("Idempotency-Key", "key " + number);
+    post(mark, number, "key " + number);
+  }
+
+  private void post(String mark, int number, String key) throws Exception {
+    var headers = MultiMap.caseInsensitiveMultiMap().add("Idempotency-Key", key);
     if (!mark.isEmpty()) {
       headers.add("Usage-Telemetry-Backlog", mark);
     }

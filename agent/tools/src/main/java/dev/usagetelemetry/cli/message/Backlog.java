@@ -32,8 +32,13 @@ final class Backlog {
   /** Marks a pseudonym that changes at each start. */
   private static final String OF_PROCESS = "-8efe-befe-";
 
-  /** A message with its time and uptime in seconds. A missing uptime is 0. */
-  private record Point(LedgerMessage kept, double time, double uptime) {
+  /**
+   * A message with its time and uptime in seconds. A missing uptime is 0.
+   *
+   * @param sign what all messages of its run share: a node id or, without an uptime, the version.
+   *     It is empty if only the start shows the run.
+   */
+  private record Point(LedgerMessage kept, double time, double uptime, String sign) {
     double start() {
       return time - uptime;
     }
@@ -45,7 +50,8 @@ final class Backlog {
       var tolerance = isRounded ? HOUR : MIN_TOLERANCE + (time - earlier.time) / 24;
       // Servers that start together report together, with uptimes that differ a little.
       var minInterval = Math.min(30, Math.max(0.5, earlier.uptime / 120));
-      return time > earlier.time
+      return (sign.isEmpty() || earlier.sign.isEmpty())
+          && time > earlier.time
           && uptime - earlier.uptime >= minInterval
           && Math.abs(start() - earlier.start()) < tolerance;
     }
@@ -123,26 +129,41 @@ final class Backlog {
           (days * 24 + Long.parseLong(span.group(2))) * 60 + Long.parseLong(span.group(3));
       uptime = minutes * 60 + Double.parseDouble(span.group(4));
     }
-    return new Point(kept, (double) kept.time().getEpochSecond(), uptime);
+    var id = nodeId(kept);
+    var sign = id.isEmpty() && !span.matches() ? "version " + kept.message().path("version") : id;
+    return new Point(kept, (double) kept.time().getEpochSecond(), uptime, sign);
   }
 
-  /** Adds each message to the run with the nearest start that it can continue, or to a new run. */
+  /**
+   * Adds each message to a run with its sign, or else to the run with the nearest start that it can
+   * continue, or to a new run.
+   */
   private static List<Chain> runs(List<Point> points) {
     var runs = new ArrayList<Chain>();
+    var bySign = new HashMap<String, Chain>();
     var byStart = new TreeMap<Double, List<Chain>>();
     for (var point : points) {
-      var run =
-          byStart.subMap(point.start() - HOUR, point.start() + HOUR).values().stream()
-              .flatMap(List::stream)
-              .filter(each -> point.continues(each.last()))
-              .min(
-                  Comparator.comparingDouble(each -> Math.abs(each.last().start() - point.start())))
-              .orElseGet(Chain::new);
+      var run = bySign.get(point.sign);
+      if (run == null || (point.time == run.last().time && nodeId(point.kept).isEmpty())) {
+        run =
+            byStart.subMap(point.start() - HOUR, point.start() + HOUR).values().stream()
+                .flatMap(List::stream)
+                .filter(each -> point.continues(each.last()))
+                .min(
+                    Comparator.comparingDouble(
+                        each -> Math.abs(each.last().start() - point.start())))
+                .orElseGet(Chain::new);
+      }
+      if (!point.sign.isEmpty()) {
+        bySign.putIfAbsent(point.sign, run);
+      }
       if (run.points.isEmpty()) {
         runs.add(run);
       } else {
-        byStart.computeIfPresent(
-            run.last().start(), (start, all) -> all.remove(run) && all.isEmpty() ? null : all);
+        var neighbors = byStart.getOrDefault(run.last().start(), List.of());
+        if (neighbors.remove(run) && neighbors.isEmpty()) {
+          byStart.remove(run.last().start());
+        }
       }
       run.points.add(point);
       byStart.computeIfAbsent(point.start(), first -> new ArrayList<>(1)).add(run);

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.usagetelemetry.cli.Command;
+import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.Presence;
 import dev.usagetelemetry.file.StreamedFile;
 import dev.usagetelemetry.file.UnusableFile;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -43,6 +43,10 @@ final class SentMessages {
 
   private static final String ATTEMPT_PREFIX = "{\"id\":\"";
   private static final int MAX_HELD_BYTES = 16 * 1024 * 1024;
+
+  /** This is enough for 200,000 ids, and fits into a small heap. */
+  private static final int MAX_BYTES_OF_IDS = 8 * 1024 * 1024;
+
   private static final int BYTES_OF_AN_ATTEMPT = 200;
 
   private final Path sentFile;
@@ -71,30 +75,22 @@ final class SentMessages {
     sentFile = ledger.resolveSibling(ledger.getFileName() + ".sent");
     attemptsFile = ledger.resolveSibling(ledger.getFileName() + ".attempts");
     wanted = messages.stream().map(LedgerMessage::id).collect(Collectors.toSet());
-    read(sentFile, "message ids", this::readId);
-    read(attemptsFile, "attempts of ledger send", this::readAttempt);
+    read(sentFile, this::readIds);
+    read(attemptsFile, this::readAttempts);
     if (begun != null) {
       keep(begun);
     }
   }
 
-  private void read(Path file, String content, Predicate<String> reader) {
-    if (Presence.of(file.toFile()) == Presence.NOT_THERE) {
-      return;
-    }
-    try (var in = StreamedFile.open(file.toFile())) {
-      LedgerLine.read(
-          in,
-          line -> {
-            var text = line.text().replace("\uFEFF", "").trim();
-            if (line.kind() == LedgerLine.Kind.TOO_LONG || !(text.isEmpty() || reader.test(text))) {
-              throw new Command.Failed(
-                  "the file " + file + " contains something other than " + content);
-            } else if (!line.isClosed()) {
-              unclosed.add(file);
-            }
-            return true;
-          });
+  private interface Reader {
+    void read() throws UnusableFile, IOException;
+  }
+
+  private static void read(Path file, Reader reader) {
+    try {
+      if (Presence.of(file.toFile()) != Presence.NOT_THERE) {
+        reader.read();
+      }
     } catch (UnusableFile unusable) {
       throw new Command.Failed("the file " + file + " " + unusable.problem(), unusable);
     } catch (IOException unreadable) {
@@ -102,11 +98,34 @@ final class SentMessages {
     }
   }
 
-  private boolean readId(String id) {
-    if (wanted.contains(id)) {
-      sent.add(id);
+  private void readIds() throws UnusableFile {
+    var text = NamedFile.text(sentFile.toFile(), MAX_BYTES_OF_IDS);
+    if (!text.lines().allMatch(id -> id.isBlank() || StringShape.UUID.fits(id.strip()))) {
+      throw new UnusableFile("contains something other than message ids");
     }
-    return StringShape.UUID.fits(id);
+    text.lines().map(String::strip).filter(wanted::contains).forEach(sent::add);
+    if (!text.isEmpty() && !text.endsWith("\n")) {
+      unclosed.add(sentFile);
+    }
+  }
+
+  private void readAttempts() throws UnusableFile, IOException {
+    try (var in = StreamedFile.open(attemptsFile.toFile())) {
+      LedgerLine.read(
+          in,
+          line -> {
+            var text = line.text().replace("\uFEFF", "").trim();
+            if (line.kind() == LedgerLine.Kind.TOO_LONG || !(text.isEmpty() || readAttempt(text))) {
+              throw new Command.Failed(
+                  "the file "
+                      + attemptsFile
+                      + " contains something other than attempts of ledger send");
+            } else if (!line.isClosed()) {
+              unclosed.add(attemptsFile);
+            }
+            return true;
+          });
+    }
   }
 
   private boolean readAttempt(String text) {

@@ -81,14 +81,49 @@ class BacklogTest {
     assertThat(byServer()).map(List::size).containsExactly(2, 1);
   }
 
+  @Test
+  void servers_that_start_together_keep_the_messages_of_their_own_ids() {
+    for (var day = 0; day < 30; day++) {
+      for (var server = 0; server < 5; server++) {
+        var uptime = Duration.ofDays(day).plusHours(1).plusMillis(random.nextInt(1500));
+        var message =
+            "{'cluster':{'nodeId':'0000000%s-0000-8efe-befe-000000000001'},'uptime':'%s'}";
+        add("zookeeper", START.plus(uptime), message.formatted(server, TimeSpan.of(uptime)));
+      }
+    }
+
+    assertThat(valuesByServer("/cluster/nodeId")).hasSize(5).allMatch(ids -> ids.size() == 1);
+  }
+
+  @Test
+  void without_uptimes_versions_that_alternate_are_servers_and_one_that_follows_is_an_upgrade() {
+    var versions = List.of("1", "2", "1", "2", "1", "3", "1", "3");
+    for (var i = 0; i < versions.size(); i++) {
+      add("kafka", START.plus(Duration.ofHours(12L * i)), "{'version':'" + versions.get(i) + "'}");
+    }
+
+    assertThat(valuesByServer("/version")).containsExactly(List.of("1"), List.of("2", "3"));
+  }
+
+  private List<List<String>> valuesByServer(String pointer) {
+    return byServer().stream()
+        .map(
+            all ->
+                all.stream().map(kept -> kept.message().at(pointer).asString()).distinct().toList())
+        .toList();
+  }
+
   private List<List<LedgerMessage>> byServer() {
     ledger.sort(Comparator.comparing(LedgerMessage::time));
     return Backlog.byServer(ledger);
   }
 
   private void add(String profile, int server, Instant time, Duration uptime) {
-    var line =
-        "{\"message\":{\"server\":%s,\"uptime\":\"%s\"}}".formatted(server, TimeSpan.of(uptime));
+    add(profile, time, "{'server':%s,'uptime':'%s'}".formatted(server, TimeSpan.of(uptime)));
+  }
+
+  private void add(String profile, Instant time, String message) {
+    var line = "{\"message\":" + message.replace('\'', '"') + "}";
     var id = UUID.randomUUID().toString();
     var second = time.truncatedTo(ChronoUnit.SECONDS);
     ledger.add(new LedgerMessage(id, second, profile, line, "", DeliveryStatus.NEVER_LEFT, ""));
