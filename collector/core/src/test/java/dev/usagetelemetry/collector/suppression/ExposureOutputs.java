@@ -34,7 +34,7 @@ final class ExposureOutputs {
           "CVE-2026-3 unknown", List.of("75.5.5"));
 
   private static final String SHORT_LIVED = " short-lived";
-  private static final Pattern PART = Pattern.compile("(?s)class=\"card exposure\">.*?</figure>");
+  private static final Pattern PART = Pattern.compile("(?s)class=\"card exposure\".*?</figure>");
   private static final Pattern COUNT =
       Pattern.compile("<td>(?:fewer than )?(\\d+(?: to \\d+)?(?:% <small>\\d+)?)[^<.]*<");
 
