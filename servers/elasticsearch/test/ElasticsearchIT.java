@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.endpoint.Certificate;
+import dev.usagetelemetry.it.host.RealServer;
 import dev.usagetelemetry.it.process.AgentTool;
 import org.junit.jupiter.api.Test;
 
@@ -121,5 +122,12 @@ class ElasticsearchIT extends ServerTrial<Elasticsearch> {
           .doesNotContain("insecure", "httpTls");
       node.assertNothingLeftOutOrLeaked();
     }
+  }
+
+  /** Its SecurityManager lets an agent that comes after the start write no answer. */
+  @Override
+  void assertAttachedPreview(RealServer server, String out, String err) {
+    assertThat(out).isEmpty();
+    assertThat(err).contains("did not answer");
   }
 }

@@ -153,13 +153,16 @@ abstract class ServerTrial<S extends RealServer> {
   @Test
   void an_attached_preview_shows_no_other_value_than_a_start_with_the_agent() throws Exception {
     var server = server(newest(), directory);
-    try (var process = server.command().start()) {
+    // The receiver also opens the network of a server that needs one of its own.
+    try (var receiver = server.receiver();
+        var process = server.command().start()) {
       server.awaitUp(process);
 
       var preview =
           AgentTool.in(directory.resolve("tool")).run("preview", "--attach", process.pidOfJvm());
 
       assertAttachedPreview(server, preview.out(), preview.err());
+      assertThat(receiver.bodies()).isEmpty();
     }
   }
 
