@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.folder.Scratch;
@@ -41,6 +42,8 @@ import picocli.CommandLine.TypeConversionException;
 final class PublishCommand implements Callable<Integer> {
 
   private static final int ALERT = 3;
+
+  private record Result(Figures figures, List<String> alerts) {}
 
   private static final class Source {
 
@@ -107,10 +110,11 @@ final class PublishCommand implements Callable<Integer> {
             ? known.products()
             : KeptSchemas.read(data, BundledSchemas.read(), known.schemas());
     var policy = figureOptions.policy(products);
-    var figures =
+    var result =
         data == null
             ? ofOpenSearch(search.cluster(requireNonNull(source.cluster)), products, policy)
-            : figures(data, products, policy);
+            : compute(data, products, policy);
+    var figures = result.figures();
     // Write the "What we collect" page even for a --schema product without figures, because the
     // server's log links to it.
     var chosen = choice.of(products);
@@ -120,9 +124,8 @@ final class PublishCommand implements Callable<Integer> {
     if (figures.products().isEmpty()) {
       spec.commandLine().getErr().println("publish: the page is empty: " + whyEmpty(policy));
     }
-    var met = alerts.stream().flatMap(rule -> rule.met(figures).stream()).toList();
-    met.forEach(line -> System.err.println("Alert: " + line));
-    return met.isEmpty() ? 0 : ALERT;
+    result.alerts().forEach(line -> System.err.println("Alert: " + line));
+    return result.alerts().isEmpty() ? 0 : ALERT;
   }
 
   private static String whyEmpty(PublicationPolicy policy) {
@@ -136,7 +139,7 @@ final class PublishCommand implements Callable<Integer> {
    * Computes the figures from a temporary copy of OpenSearch's messages, so that the usual DuckDB
    * queries can be used.
    */
-  private Figures ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy)
+  private Result ofOpenSearch(Cluster cluster, Products products, PublicationPolicy policy)
       throws Exception {
     for (var index : ClosedIndices.in(cluster)) {
       spec.commandLine().getErr().println("publish: the page leaves out the closed index " + index);
@@ -147,17 +150,43 @@ final class PublishCommand implements Callable<Integer> {
       try (var copy = DayFiles.withoutExpiry(data, products)) {
         new DocumentReader(cluster).copy(copy);
       }
-      return figures(data, products, policy);
+      return compute(data, products, policy);
     } finally {
       Scratch.remove(folder);
     }
   }
 
-  private Figures figures(DataFolder data, Products products, PublicationPolicy policy)
+  private Result compute(DataFolder data, Products products, PublicationPolicy policy)
       throws IOException, SQLException, InterruptedException {
-    var maker = new FiguresMaker(data, choice.of(products), policy);
+    var chosen = choice.of(products);
+    var maker = new FiguresMaker(data, chosen, policy);
     var today = LocalDate.now(Clock.systemUTC());
     return new Archive(data, products)
-        .read(today, policy.threshold().hidesNothing(), null, files -> maker.make(files, today));
+        .read(
+            today,
+            policy.threshold().hidesNothing(),
+            null,
+            files -> {
+              var figures = maker.make(files, today);
+              // An alert is for the vendor, so it also watches the nodes that the page must hide.
+              var watched =
+                  !alerts.isEmpty() && hidesNodes(figures)
+                      ? List.of(
+                          figures,
+                          new FiguresMaker(data, chosen, policy.forAlerts()).make(files, today))
+                      : List.of(figures);
+              return new Result(figures, met(watched));
+            });
+  }
+
+  private static boolean hidesNodes(Figures figures) {
+    return figures.notes().stream().anyMatch(note -> note.cause() == Note.Cause.LARGE_INSTALLATION);
+  }
+
+  private List<String> met(List<Figures> watched) {
+    return alerts.stream()
+        .flatMap(rule -> watched.stream().map(rule::met).flatMap(List::stream))
+        .distinct()
+        .toList();
   }
 }

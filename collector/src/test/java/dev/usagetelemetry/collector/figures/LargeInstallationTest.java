@@ -104,7 +104,7 @@ class LargeInstallationTest {
     "120, ''",
     "50, 'Apache Kafka: 51 installations on 2026-11-26, after 121 a week before'"
   })
-  void the_alert_watches_the_installations_instead(int left, String alert) throws Exception {
+  void the_alert_watches_the_installations_too(int left, String alert) throws Exception {
     store(folder, 8, 120, 60);
     store(folder, 1, left, 60);
 

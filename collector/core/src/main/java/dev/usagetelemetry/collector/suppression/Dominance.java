@@ -25,6 +25,8 @@ import java.util.Set;
  */
 public record Dominance(boolean isCurrent, Set<LocalDate> days) {
 
+  public static final Dominance NONE = new Dominance(false, Set.of());
+
   /**
    * Counts the installations of each size. Nodes whose ids do not identify their cluster are
    * assumed to fill as few clusters of their stated size as possible.
@@ -50,7 +52,7 @@ public record Dominance(boolean isCurrent, Set<LocalDate> days) {
       Messages messages, Relation active, Map<LocalDate, Headcount> daily, Threshold threshold)
       throws SQLException {
     if (threshold.hidesNothing()) {
-      return new Dominance(false, Set.of());
+      return NONE;
     }
     var minGroup = threshold.minGroup();
     var now = active.derive(SIZES.formatted("DATE '%s'".formatted(messages.end()), active));
