@@ -42,7 +42,8 @@ class PublishAgainTest {
   void the_files_of_a_product_and_of_an_advisory_that_have_gone_are_removed() throws IOException {
     publish();
 
-    assertThat(files()).containsOnly("index.html", "figures.json", "figures.txt");
+    assertThat(files())
+        .containsOnly("index.html", "figures.json", "figures.txt", ".published-files");
   }
 
   @Test
@@ -57,6 +58,39 @@ class PublishAgainTest {
     assertThat(files())
         .contains(
             "CNAME", "what-we-collect/kafka.html", "notices/other.json", "notices/tomcat.json");
+  }
+
+  @Test
+  void copies_of_our_files_and_files_that_somebody_has_changed_stay() throws IOException {
+    var list = Files.readString(site.resolve("what-we-collect/shop.html"));
+    write("site/what-we-collect/shop-4.3.html", list);
+    write("site/what-we-collect/shop.de.html", list.replace("Meaning", "Bedeutung"));
+    write("site/notices/h2.json", "{\"product\":\"h2\",\"advisories\":[]}\n");
+
+    publish();
+    write("site/notices/kafka.json", "{\"product\":\"kafka\",\"advisories\":[]}\n");
+    publish();
+
+    assertThat(files())
+        .filteredOn(name -> name.contains("/"))
+        .containsOnly(
+            "what-we-collect/shop-4.3.html",
+            "what-we-collect/shop.de.html",
+            "notices/h2.json",
+            "notices/kafka.json");
+  }
+
+  @Test
+  void without_a_record_only_the_lists_of_the_last_figures_are_removed() throws IOException {
+    Files.delete(site.resolve(".published-files"));
+    write("site/figures.json", "{\"products\":[{\"id\":\"shop\"}]}");
+    Files.copy(site.resolve("what-we-collect/shop.html"), site.resolve("what-we-collect/old.html"));
+
+    publish();
+
+    assertThat(files())
+        .contains("what-we-collect/old.html", "notices/shop.json")
+        .doesNotContain("what-we-collect/shop.html");
   }
 
   private Path write(String name, String text) throws IOException {
