@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Renders the page on request, and caches it for twenty times as long as rendering takes, so that
  * readers cannot keep the machine busy. A private page that is quick to render is also renewed for
- * the first reader after a message. Otherwise, it says that newer messages are waiting.
+ * the first reader after a message. Otherwise, it says that newer messages are waiting. The JSON
+ * and the metrics are never renewed for a message, because programs poll them.
  */
 public final class CurrentPage {
 
@@ -40,6 +41,9 @@ public final class CurrentPage {
   private static final Duration MAX_QUICK_RENDERING = Duration.ofSeconds(10);
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+
+  /** A program waits for only a tenth of a reader's time, because it may have a short timeout. */
+  private static final int POLLER_WAIT_DIVISOR = 10;
 
   /**
    * A token bucket limits the renderings for new messages: it holds this much rendering time, and
@@ -164,11 +168,11 @@ public final class CurrentPage {
   }
 
   public CompletionStage<String> json() {
-    return including(writes.getAsLong()).thenApply(Made::json);
+    return polled().thenApply(Made::json);
   }
 
   public CompletionStage<String> metrics() {
-    return including(writes.getAsLong()).thenApply(Made::metrics);
+    return polled().thenApply(Made::metrics);
   }
 
   /** Returns the metrics of the cached page at once, and begins a new page if that has expired. */
@@ -177,24 +181,36 @@ public final class CurrentPage {
     return Optional.ofNullable(last).map(Made::metrics);
   }
 
+  /** Returns the cached page, or the next if the cached one has expired and pages are quick. */
+  private synchronized CompletableFuture<Made> polled() {
+    var isQuick = usual.compareTo(MAX_WAIT.dividedBy(POLLER_WAIT_DIVISOR)) <= 0;
+    var begun = renewIfExpired();
+    return nextOrLast(isQuick ? begun : null, readerTimeout.dividedBy(POLLER_WAIT_DIVISOR));
+  }
+
   /**
    * Returns a page with the first {@code wanted} writes, or an older one if that costs too much.
    */
   private synchronized CompletableFuture<Made> including(long wanted) {
     var begun = renewIfExpired();
-    var before = last;
-    if (before == null) {
-      return requireNonNull(running == null ? queued : running);
-    }
     var isQuick =
         usual.compareTo(MAX_QUICK_RENDERING) < 0
             && bucketFullAt.isBefore(clock.instant().plus(BURST.multipliedBy(REFILL_FACTOR)));
-    if (isQuick && before.isPrivate() && before.writes() < wanted) {
+    if (isQuick && last != null && last.isPrivate() && last.writes() < wanted) {
       begun = running != null && writesOfRunning >= wanted ? running : queue();
     }
-    return begun == null || !isQuick
-        ? CompletableFuture.completedFuture(before)
-        : begun.copy().completeOnTimeout(before, readerTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    return nextOrLast(isQuick ? begun : null, readerTimeout);
+  }
+
+  /** Waits for {@code next}, if there is one. Only the first page is awaited without a timeout. */
+  private CompletableFuture<Made> nextOrLast(
+      @Nullable CompletableFuture<Made> next, Duration timeout) {
+    if (last == null) {
+      return requireNonNull(running == null ? queued : running);
+    }
+    return next == null
+        ? CompletableFuture.completedFuture(last)
+        : next.copy().completeOnTimeout(last, timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Returns the rendering that this call has queued, or null if none was needed. */

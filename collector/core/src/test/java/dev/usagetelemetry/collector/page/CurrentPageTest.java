@@ -231,6 +231,27 @@ class CurrentPageTest {
   }
 
   @Test
+  void pollersOfABusyCollectorNeverWaitAndTakeATwentiethOfTheTime() {
+    minGroup = 1;
+    takes = Duration.ofSeconds(3);
+    reload();
+    writes++;
+    reload();
+    made = 0;
+    for (var second = 0; second < 130; second++) {
+      writes++;
+      assertThat(page.json().toCompletableFuture()).isDone();
+      assertThat(page.metrics().toCompletableFuture()).isDone();
+      while (!work.isEmpty()) {
+        work.remove().run();
+      }
+      clock.turn(Duration.ofSeconds(1));
+    }
+    assertThat(made).isEqualTo(2);
+    assertThat(reload()).doesNotContain("Newer messages");
+  }
+
+  @Test
   void aSlowPageSaysWhenItWasMadeAndKeepsItsPromiseOfTheNext() {
     minGroup = 1;
     takes = Duration.ofSeconds(30);
