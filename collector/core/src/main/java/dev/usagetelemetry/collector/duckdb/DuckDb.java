@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.duckdb;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -95,11 +96,18 @@ public final class DuckDb {
 
   /**
    * Returns an SQL list that names exactly these files. DuckDB would otherwise take a folder such
-   * as {@code data[1]} for a pattern, and read the files of {@code data1}.
+   * as {@code data[1]} for a pattern, and read the files of {@code data1}. In a pattern, DuckDB
+   * takes a backslash for a separator, so a name with a backslash is passed as it is.
    */
   public static String fileList(List<Path> files) {
     return files.stream()
-        .map(file -> quoteLiteral(file.toString().replaceAll("[\\[*?]", "[$0]")))
+        .map(Path::toString)
+        .map(
+            file ->
+                File.separatorChar == '/' && file.contains("\\")
+                    ? file
+                    : file.replaceAll("[\\[*?]", "[$0]"))
+        .map(DuckDb::quoteLiteral)
         .collect(Collectors.joining(", ", "[", "]"));
   }
 
