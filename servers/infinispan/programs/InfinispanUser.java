@@ -18,7 +18,9 @@ public final class InfinispanUser {
   private final Map<String, Object> listeners = new HashMap<>();
 
   private InfinispanUser(String address) {
-    caches = new RemoteCacheManager(new ConfigurationBuilder().addServers(address).build());
+    // A busy cluster needs more than the client's default of two seconds to create a cache.
+    var settings = new ConfigurationBuilder().addServers(address).socketTimeout(120_000);
+    caches = new RemoteCacheManager(settings.build());
   }
 
   public static void main(String[] arguments) {

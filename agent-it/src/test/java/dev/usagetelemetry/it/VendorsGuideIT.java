@@ -166,6 +166,6 @@ class VendorsGuideIT {
   private static void assertThatItSaysWhatIsCollected(Path page) {
     assertThat(page)
         .content()
-        .contains("What HSQLDB collects", "databases.count", "HSQLDB_TELEMETRY_OPTOUT");
+        .contains("Usage data of HSQLDB", "databases.<wbr>count", "HSQLDB_TELEMETRY_OPTOUT");
   }
 }

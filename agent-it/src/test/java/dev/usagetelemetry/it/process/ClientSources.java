@@ -31,6 +31,7 @@ public final class ClientSources {
     new JavaCommand(classes)
         .program(
             jdk.resolve("bin/javac"),
+            "-g", // Maven and Gradle write the table of local variables too.
             "-d",
             classes.toString(),
             "-cp",

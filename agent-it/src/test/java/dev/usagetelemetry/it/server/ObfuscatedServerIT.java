@@ -191,20 +191,17 @@ class ObfuscatedServerIT {
   }
 
   @Test
-  void the_advice_for_a_kotlin_constructor_with_a_default_value_can_be_followed() throws Exception {
+  void a_kotlin_constructor_with_a_default_value_keeps_its_hook() throws Exception {
     var library = compileKotlin();
     var capture =
         "\"size\": { \"on\": \"construction of com.example.Server(%s)\", \"take\": \"argument 1\" }";
     var classPath = compiled() + File.pathSeparator + library;
 
-    writeProfile(capture.formatted(".."), "\"size\": { \"number\": \"size\" }");
-    assertThat(check(classPath).out())
-        .contains("name the constructor's parameter types")
-        .doesNotContain("entry");
-
-    writeProfile(capture.formatted("int"), "\"size\": { \"number\": \"size\" }");
-    assertThat(check(classPath).out()).startsWith("0 findings");
-    assertThat(firstValues(classPath)).hasToString("{\"size\":4}");
+    for (var parameters : new String[] {"..", "int"}) {
+      writeProfile(capture.formatted(parameters), "\"size\": { \"number\": \"size\" }");
+      assertThat(check(classPath).out()).startsWith("0 findings");
+      assertThat(firstValues(classPath)).hasToString("{\"size\":4}");
+    }
   }
 
   @Test
