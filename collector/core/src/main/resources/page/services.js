@@ -18,6 +18,7 @@
     part.nameWords = words(part.name);
     part.findings = part.findings.map(function (at) { return data.findings[at]; });
     part.words = new Set(words(part.findings.map(function (each) { return [each.id, each.aliases, each.artifacts, each.severity]; }).join()));
+    part.pieces = new Set(Array.from(part.words).flatMap(pieces));
   });
   var rows = Array.from(services.querySelectorAll('tbody tr'), function (element, index) {
     var row = data.rows[index];
@@ -39,6 +40,13 @@
 
   function words(text) {
     return text.toLowerCase().split(/[\s,;:()"]+/).filter(Boolean);
+  }
+
+  // "cve-2021-44228" is also found by "cve-2021", "2021-44228" and "44228". A piece that looks like a version is left out.
+  function pieces(word) {
+    var all = word.split('-');
+    return all.flatMap(function (_, from) { return all.slice(from).map(function (_, more) { return all.slice(from, from + more + 1).join('-'); }); })
+      .filter(function (piece) { return !/^\d{1,3}(\.|$)/.test(piece); });
   }
 
   function add(parent, tag, text, className) {
@@ -64,12 +72,17 @@
     var isVersion = /^\d/.test(word);
     var named = partsNamed(isVersion ? all[at - 1] : '');
     if (named.size) {
-      return function (row) { return row.parts.some(function (part) { return named.has(part) && hasVersion(part, version); }); };
+      return function (row) {
+        return row.parts.some(function (part) { return named.has(part) && hasVersion(part, version); })
+          || row.vulnerable.some(function (part) { return named.has(part) && part.pieces.has(word); });
+      };
     }
+    // "web" means the service of that name, if there is one, rather than the artifact spring-web.
+    var isService = rows.some(function (row) { return row.name.toLowerCase() === word; });
     return function (row) {
       return row.name.toLowerCase().includes(word) || row.words.has(word)
         || row.parts.some(function (part) { return part.nameWords.includes(word) || (isVersion && hasVersion(part, version)); })
-        || row.vulnerable.some(function (part) { return part.words.has(word); });
+        || row.vulnerable.some(function (part) { return part.words.has(word) || (!isService && part.pieces.has(word)); });
     };
   }
 
@@ -88,7 +101,7 @@
   // A search for an advisory cannot find the services in which its package is not checked.
   function result(typed, scope) {
     if (!found.length) { return 'Nothing found. The search knows whole words and ids, not nicknames. ' + scope; }
-    var isAdvisory = typed.some(function (word) { return /^(ghsa|[a-z-]+-\d{4})-/.test(word); });
+    var isAdvisory = typed.some(function (word) { return /^(ghsa-|[a-z-]+-\d{4}(-|$)|(\d{4}-)?\d{4,}$)/.test(word); });
     return found.length + ' found' + (isAdvisory ? '. Others may be affected too: a service is checked only for the parts that its row names.' : '');
   }
 

@@ -112,7 +112,14 @@ class ServicesTableIT {
     "tomc, ''",
     "cve-2026-12, billing payments",
     "CVE-2026-1, ''",
-    "log4j-core, billing"
+    "log4j-core, billing",
+    "cve-2026, billing payments",
+    "2026-12, billing payments",
+    "shop, billing",
+    "log4j 2026, billing",
+    "embed, billing payments",
+    "12, ''",
+    "tomcat 11, web"
   })
   void the_search_finds_parts_of_names_and_otherwise_whole_words_and_versions(
       String typed, String services) throws Exception {
