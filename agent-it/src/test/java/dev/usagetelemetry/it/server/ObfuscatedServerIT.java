@@ -267,7 +267,7 @@ class ObfuscatedServerIT {
 
   private String withTheManualsRules(String jars) throws IOException {
     var rules =
-        FencedBlock.in(Built.documents().resolve("vendors.md")).stream()
+        FencedBlock.in(Built.documents().resolve("profile-reference.md")).stream()
             .filter(block -> block.language().equals("proguard"))
             .findFirst()
             .orElseThrow();
