@@ -23,22 +23,16 @@ class ServiceIT {
 
   @TempDir Path directory;
 
-  @Test
-  void without_a_locale_the_disclosure_has_a_readable_name() throws Exception {
-    var store = new EventStore(directory);
-    try (var receiver = new Receiver();
-        var process =
-            store.start(
-                withoutLocale(store.command(receiver), "COMPANY", "M\\303\\274ller GmbH"))) {
-      process.awaitOnConsole("collects usage data");
-      assertThat(process.console()).contains("Muller GmbH collects");
-    }
-  }
-
   @ParameterizedTest
-  @CsvSource({"LEDGER, ledger", "DEBUG, debug", "CONFIG, config"})
-  void without_a_locale_a_path_with_an_umlaut_is_named_with_the_cause(String variable, String key)
-      throws Exception {
+  @CsvSource({
+    "LEDGER, ledger",
+    "DEBUG, debug",
+    "CONFIG, config",
+    "COMPANY, company",
+    "PRODUCT, product"
+  })
+  void without_a_locale_a_setting_with_an_umlaut_is_named_with_the_cause(
+      String variable, String key) throws Exception {
     var store = new EventStore(directory);
     try (var receiver = new Receiver();
         var process =

@@ -71,6 +71,11 @@ public final class Built {
     return path("it.module").resolve("src/test/resources/journeys");
   }
 
+  /** The agent's jar as release 1.6.1 has built it. */
+  public static Path releasedAgent() {
+    return releasedFiles().resolve("1.6.1/usage-telemetry-agent.jar");
+  }
+
   /** What earlier releases wrote and accepted, in a folder for each. */
   public static Path releasedFiles() {
     return path("it.module").resolve("src/test/resources/released");

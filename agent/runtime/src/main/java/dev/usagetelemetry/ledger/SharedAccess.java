@@ -61,8 +61,8 @@ final class SharedAccess {
     try {
       Files.createFile(file);
     } catch (FileAlreadyExistsException byAnotherWriter) {
-      // The caller still corrects the permissions of the existing file, which an earlier release
-      // may have set for one user only.
+      // The caller still corrects the permissions of the existing file, which may be set for one
+      // user only.
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.usagetelemetry.notice;
 import dev.usagetelemetry.notice.Advisory.Range;
 import dev.usagetelemetry.notice.Notices.Line;
 import dev.usagetelemetry.version.PlacedVersion;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -97,8 +96,7 @@ public final class NoticeReader {
     if (body.length > MAX_BODY_BYTES) {
       return Optional.empty();
     }
-    var text = new String(body, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "");
-    try (var json = JSON.createParser(ObjectReadContext.empty(), text)) {
+    try (var json = JSON.createParser(ObjectReadContext.empty(), body)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         return Optional.empty();
       }

@@ -28,8 +28,7 @@ public final class JsoncReader {
   }
 
   public static Jsonc read(String text) throws ProfileException {
-    // Editors on Windows put a byte order mark in front.
-    var reader = new JsoncReader(text.startsWith("\uFEFF") ? text.substring(1) : text);
+    var reader = new JsoncReader(text);
     var value = reader.value();
     reader.skipBlank();
     if (reader.at < reader.text.length()) {

@@ -54,8 +54,7 @@ public final class NamedServer {
 
   /**
    * The profile ids of libraries that do not report if the setting {@code product} names the server
-   * built on them. Older releases sent that server's version, which must not turn into the
-   * library's.
+   * built on them. The operator asks for that server's version, and not for the library's.
    */
   private static final List<String> BUILT_ON = List.of("helidon", "netty", "pekko-http");
 

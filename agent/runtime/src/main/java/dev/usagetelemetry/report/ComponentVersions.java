@@ -111,9 +111,9 @@ final class ComponentVersions {
   }
 
   /**
-   * Returns the distinct versions, oldest first, since a collector up to 1.1.0 checks only the
-   * first for vulnerabilities. A version that cannot be ordered comes first, since it may be the
-   * oldest. The placeholder {@code 0.0.0} comes last.
+   * Returns the distinct versions, oldest first, so that the oldest are kept if not all fit. A
+   * version that cannot be ordered comes first, since it may be the oldest. The placeholder {@code
+   * 0.0.0} comes last.
    */
   private static List<Value.Version> oldestFirst(List<Value.Version> versions) {
     Comparator<Value.Version> byPlace =

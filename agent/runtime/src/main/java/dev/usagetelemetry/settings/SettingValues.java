@@ -22,16 +22,19 @@ public final class SettingValues {
   /** The environment variable names that every shell can set. */
   static final String VARIABLE = "[A-Za-z_][A-Za-z0-9_]*";
 
+  /** What a JVM without a locale, as in most container images, makes of each non-ASCII byte. */
+  private static final char UNDECODED = '\uFFFD';
+
   private SettingValues() {}
 
   /**
-   * Returns the value, with letters repaired that the JVM could not decode. It must be one line of
-   * printable text, since it is shown to the operator.
+   * Returns the value, which must be one line of printable text, since it is shown to the operator.
    */
   static String text(Statement statement) throws BadSetting {
     String text = statement.value();
-    if (text.indexOf(AsciiLocale.UNDECODED) >= 0) {
-      text = AsciiLocale.readable(text);
+    if (text.indexOf(UNDECODED) >= 0) {
+      throw statement.bad(
+          "has characters that the JVM could not decode; write them in UTF-8, and set LANG=C.UTF-8");
     }
     String fault = ShownText.fault(text);
     if (fault != null) {

@@ -44,10 +44,6 @@ public record Failure(
     MissingFeature(String words) {
       this.words = words;
     }
-
-    public String words() {
-      return words;
-    }
   }
 
   public enum Kind {
@@ -137,11 +133,6 @@ public record Failure(
 
   @Override
   public String toString() {
-    return what() + missingFeature.words;
-  }
-
-  /** Returns the reason with the certificate's fault, which the ledger's released words lack. */
-  public String inDetail() {
     return what() + certificate.words + missingFeature.words;
   }
 

@@ -43,7 +43,7 @@ class StartChecksTest {
   @Test
   void a_jvm_without_a_dispatcher_has_no_agent_yet() {
     assertThat(Premain.isAttachedAlready()).isFalse();
-    assertThat(SteppingAside.ATTACHED_ALREADY.template())
+    assertThat(SteppingAside.ATTACHED_ALREADY.template)
         .contains("-javaagent")
         .contains("USAGE_TELEMETRY_DISABLED=true")
         .doesNotContain("\n");

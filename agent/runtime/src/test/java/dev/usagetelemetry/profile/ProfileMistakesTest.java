@@ -52,7 +52,7 @@ class ProfileMistakesTest {
   @MethodSource("mistakes")
   void reports_a_mistake_in_one_line(String mistake, String line) {
     var change = mistake.split(" => ", -1);
-    var wrong = change[1].replace("\\n", "\n").replace("\\uFEFF", "\uFEFF");
+    var wrong = change[1].replace("\\n", "\n");
     var profile = change[0].isEmpty() ? wrong : RIGHT.replace(change[0], wrong);
     assertThatExceptionOfType(ProfileException.class)
         .isThrownBy(() -> ProfileReader.read(profile))

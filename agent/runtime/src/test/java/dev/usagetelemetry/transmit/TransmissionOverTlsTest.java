@@ -210,8 +210,6 @@ class TransmissionOverTlsTest {
 
   private static void assertIsForAnotherHost(Outcome outcome) {
     var failed = (Outcome.Failed) outcome;
-    assertThat(failed.reason()).as("in the ledger").isEqualTo("certificate not trusted");
-    assertThat(failed.failure().inDetail())
-        .isEqualTo("certificate not trusted; it is for another host name");
+    assertThat(failed.reason()).isEqualTo("certificate not trusted; it is for another host name");
   }
 }

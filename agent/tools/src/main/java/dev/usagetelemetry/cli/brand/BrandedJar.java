@@ -34,12 +34,6 @@ final class BrandedJar {
   private static final String HEADERS = "agent/profiles.heads";
   private static final String PROFILES = "agent/profiles/";
 
-  /**
-   * The jar entry with the number of the branded jar's format. An older jar without this entry has
-   * format 1.
-   */
-  private static final String FORMAT = "agent/brand.format";
-
   private final String properties;
   private final boolean decidesWhatAServerIs;
   private final Map<String, byte[]> files = new LinkedHashMap<>();
@@ -76,7 +70,6 @@ final class BrandedJar {
    * @param to the file to create, which must not exist yet
    */
   void write(Path ours, Path to) throws IOException {
-    add(FORMAT, "1\n");
     try (var from = new JarFile(ours.toFile(), false);
         var out = new JarOutputStream(Files.newOutputStream(to, CREATE_NEW, WRITE))) {
       keepUnbranded(from);

@@ -94,7 +94,7 @@ final class LedgerSending {
           "%s. Run this command again %s: it goes on with the other %s messages.%n",
           pause.failure().isThrottling()
               ? "The endpoint takes no more messages for now"
-              : "The endpoint cannot take messages now (" + pause.failure().inDetail() + ")",
+              : "The endpoint cannot take messages now (" + pause.failure() + ")",
           pause.retryAfterSeconds().isPresent()
               ? "in " + minutes(pause.retryAfterSeconds().getAsLong())
               : "later",
@@ -146,7 +146,7 @@ final class LedgerSending {
     } else if (problem.concernsAllMessages()) {
       pause = problem;
     } else {
-      failed(kept, problem.failure().inDetail());
+      failed(kept, problem.failure().toString());
     }
     return new CycleOutcome(CycleOutcome.Kind.FAILED, problem.reason(), problem.mayHaveLeft());
   }

@@ -119,7 +119,7 @@ public final class NoticesCommand extends Command {
     var outcome =
         new Transmission(System::getenv, SwallowedErrors.discarding()).fetch(asked, request);
     if (outcome instanceof Outcome.Failed failed) {
-      throw new Failed("could not ask " + asked + ": " + failed.failure().inDetail());
+      throw new Failed("could not ask " + asked + ": " + failed.failure());
     }
     var answer = (Outcome.Delivered) outcome;
     if (answer.isUnread()) {

@@ -56,7 +56,7 @@ public final class StatusCommand extends AskingCommand {
 
   /**
    * Returns the product's opt-out variable. Falls back to the general one, since an agent names
-   * none if it is of an earlier release, or its server has not started.
+   * none before its server has started.
    */
   static String optOutVariable(JsonNode answer) {
     return answer.at("/optOutVariable").asString("USAGE_TELEMETRY_OPTOUT");

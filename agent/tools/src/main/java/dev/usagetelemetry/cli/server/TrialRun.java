@@ -1,6 +1,5 @@
 package dev.usagetelemetry.cli.server;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.attach.AgentState;
@@ -11,7 +10,9 @@ import dev.usagetelemetry.logging.LogRoute;
 import dev.usagetelemetry.logging.Reach;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.settings.BadSetting;
+import java.io.BufferedReader;
 import java.io.File;
+import java.io.FileReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -221,11 +222,19 @@ final class TrialRun {
    * as one with an old Java.
    */
   private boolean isRefused() {
-    try (var lines = Files.lines(output(), ISO_8859_1)) {
-      return lines.limit(MAX_SEARCHED_LINES).anyMatch(BadSetting::isPrintedLine);
+    try (var output = readOutput()) {
+      return output.lines().limit(MAX_SEARCHED_LINES).anyMatch(BadSetting::isPrintedLine);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /**
+   * Opens the command's output. Unlike {@code Files.lines}, this reader tolerates lines that are
+   * not UTF-8.
+   */
+  private BufferedReader readOutput() throws IOException {
+    return new BufferedReader(new FileReader(output().toFile(), UTF_8));
   }
 
   private JsonNode answer(ServerSearch search) {
@@ -256,16 +265,14 @@ final class TrialRun {
    * any, which may name an invalid profile or setting.
    */
   private Command.Failed failed(String what, String why) throws IOException {
-    try (var lines = Files.lines(output(), ISO_8859_1)) {
-      // Decode only the agent's line as UTF-8, because the server's other output may be in any
-      // encoding.
+    try (var output = readOutput()) {
       var agentLine =
-          lines
+          output
+              .lines()
               .filter(line -> line.startsWith("Usage telemetry"))
               // Skip the agent's line that ends in a colon, which only introduces a logged message.
               .filter(line -> !line.endsWith(":"))
-              .findFirst()
-              .map(line -> new String(line.getBytes(ISO_8859_1), UTF_8));
+              .findFirst();
       return new Command.Failed(
           what
               + "; the output is in "
