@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.usagetelemetry</groupId>
     <artifactId>usage-telemetry</artifactId>
-    <version>1.6.1</version>
+    <version>1.7.0</version>
     <relativePath>../..</relativePath>
   </parent>
 
