@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The days that a release stored give the same figures in this jar: packed days, the day that was
  * open when the collector stopped, and a list of versions with dates. What its agent posted is
- * still stored.
+ * still stored. Only a release that stores something in a new way has a folder.
  */
 @Tag("full")
 class ReleasedDaysIT {
@@ -43,8 +43,7 @@ class ReleasedDaysIT {
   private static final String WRONG = "a9317359 tomcat installations";
 
   /** These counted the nodes that are counted now, so each of their figures stays. */
-  private static final Set<String> SAME_NODES =
-      Set.of("1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.5.1", "1.5.2", "1.6.0", "1.6.1");
+  private static final Set<String> SAME_NODES = Set.of("1.1.0", "1.2.0", "1.6.1", "1.7.0");
 
   @TempDir Path temporary;
 
