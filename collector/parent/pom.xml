@@ -23,6 +23,7 @@
     <duckdb.platform/>
     <cvss-calculator.version>1.5.1</cvss-calculator.version>
     <maven-artifact.version>3.9.16</maven-artifact.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <jmustache.version>1.16</jmustache.version>
     <axe-core.version>4.10.1</axe-core.version>
     <echarts.version>6.0.0</echarts.version>

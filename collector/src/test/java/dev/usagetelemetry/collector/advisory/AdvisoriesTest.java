@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.advisory;
 
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -234,6 +235,15 @@ class AdvisoriesTest {
           """)
   void a_file_that_cannot_be_read_is_refused_with_its_cause(String text, String cause) {
     assertThatThrownBy(() -> read(text)).hasMessageContainingAll("osv.json", cause);
+  }
+
+  @Test
+  void another_encoding_is_refused_with_its_cause() throws IOException {
+    var file =
+        Files.writeString(folder.resolve("osv.json"), "{\"summary\": \"f\u00fcr\"}", ISO_8859_1);
+
+    assertThatThrownBy(() -> Osv.read("tomcat", file, BUILT_IN, warnings::add))
+        .hasMessageContainingAll("osv.json, line 1", "is not UTF-8");
   }
 
   private List<Advisory> read(String json) throws IOException {

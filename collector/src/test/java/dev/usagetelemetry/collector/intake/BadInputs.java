@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.intake;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
@@ -80,7 +79,6 @@ public final class BadInputs {
   public static Map<String, byte[]> all() {
     Map<String, byte[]> inputs = new LinkedHashMap<>();
     texts().forEach((name, text) -> inputs.put(name, text.getBytes(UTF_8)));
-    inputs.put("UTF-16", GOOD.getBytes(UTF_16));
     inputs.put("Latin-1", GOOD.replace("X64", "\u00e9").getBytes(ISO_8859_1));
     inputs.put("a byte of no character", new byte[] {'{', '"', (byte) 0xff, '"', ':', '1', '}'});
     inputs.put("an overlong slash", new byte[] {'"', (byte) 0xc0, (byte) 0xaf, '"'});

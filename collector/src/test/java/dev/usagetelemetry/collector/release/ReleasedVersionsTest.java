@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -157,10 +158,24 @@ class ReleasedVersionsTest {
             read("\ufeff" + text, UTF_8),
             read(text, ISO_8859_1),
             read(text, UTF_16),
-            read("\ufeff" + text, UTF_16LE),
-            read(text, UTF_16LE))) {
+            read("\ufeff" + text, UTF_16LE))) {
       assertThat(released.contain("kafka", "4.4.0")).isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "windows-1252 | kafka 4.4.0 13. M\u00e4rz 2026",
+        "windows-1252 | {\"label\": \"M\u00e4rz\"}",
+        "UTF-16LE | kafka 4.4.0",
+        "UTF-16BE | kafka 4.4.0"
+      })
+  void anotherEncodingIsNamedWithItsLine(Charset charset, String text) {
+    assertThatThrownBy(() -> read(text, charset))
+        .hasMessageContaining("versions.txt, line 1,")
+        .hasMessageEndingWith(" is not UTF-8 text: save it as UTF-8");
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,6 +34,19 @@ class ClientSettingsTest {
         .hasMessageContainingAll("CloudLogin", "--kafka-jars");
     assertThatThrownBy(() -> handler(List.of(folder.resolve("typo.jar"))))
         .isInstanceOf(NoSuchFileException.class);
+  }
+
+  @Test
+  void a_password_in_another_encoding_is_refused_without_being_shown() throws IOException {
+    var file =
+        Files.writeString(
+            folder.resolve("client.properties"),
+            "ssl.key.password=f\u00fcnf",
+            Charset.forName("windows-1252"));
+    var topic = Topic.of("kafka:127.0.0.1:9092/telemetry");
+
+    assertThatThrownBy(() -> ClientSettings.of(topic, file, Plugins.in(List.of())))
+        .hasMessage(file + " is not UTF-8 text: save it as UTF-8");
   }
 
   private Class<?> handler(List<Path> jars) throws IOException {

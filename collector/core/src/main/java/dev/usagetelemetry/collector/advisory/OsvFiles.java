@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.advisory;
 
 import dev.usagetelemetry.collector.release.AsOf;
+import dev.usagetelemetry.collector.schema.DownloadedJson;
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,10 +26,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.exc.UnexpectedEndOfInputException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -51,14 +48,8 @@ final class OsvFiles {
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder(
-              JsonFactory.builder()
-                  .enable(
-                      JsonReadFeature.ALLOW_JAVA_COMMENTS,
-                      JsonReadFeature.ALLOW_YAML_COMMENTS,
-                      JsonReadFeature.ALLOW_TRAILING_COMMA)
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
-                  .build())
+              DownloadedJson.factory(
+                  StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()))
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
@@ -223,7 +214,7 @@ final class OsvFiles {
       OsvZip.read(
           file,
           name -> !HIDDEN.matcher(name).find() && takes(name),
-          (name, text) -> text(name, text, true));
+          (name, bytes) -> json(name, bytes, true));
       var own = records.subList(recordsBefore, records.size());
       if (!own.isEmpty()) {
         noteWritten(file);
@@ -235,7 +226,7 @@ final class OsvFiles {
     } else if (endsWith(file.toString(), ".yaml", ".yml")) {
       throw new IOException(file + " is YAML: convert it to JSON");
     } else {
-      text(file.toString(), TextFile.read(file), isOfAnExport);
+      json(file.toString(), TextFile.bytes(file), isOfAnExport);
       noteWritten(file);
       if (pages.size() > pagesBefore) {
         downloads.add(AsOf.written(file));
@@ -248,20 +239,22 @@ final class OsvFiles {
     written = written == null || day.isAfter(written) ? day : written;
   }
 
-  private void text(String name, String text, boolean isOfAnExport) throws IOException {
+  private void json(String name, byte[] bytes, boolean isOfAnExport) throws IOException {
     var before = records.size();
-    var fault = parse(name, text).map(cause -> name + cause).orElse(null);
+    var fault = parse(name, bytes).map(cause -> name + cause).orElse(null);
     if (fault == null) {
       return;
-    } else if (!isOfAnExport || records.size() > before || LIST.matcher(text).lookingAt()) {
+    } else if (!isOfAnExport
+        || records.size() > before
+        || LIST.matcher(TextFile.decodeLeniently(bytes)).lookingAt()) {
       throw new IOException(fault);
     }
     broken.add(fault);
   }
 
-  /** Adds the records in a text. Returns any error as a phrase to append to the file's name. */
-  private Optional<String> parse(String name, String text) throws IOException {
-    try (var json = MAPPER.createParser(text)) {
+  /** Adds the records of a file. Returns any error as a phrase to append to the file's name. */
+  private Optional<String> parse(String name, byte[] bytes) throws IOException {
+    try (var json = MAPPER.createParser(bytes)) {
       if (json.nextToken() == null) {
         return Optional.of(" is empty: download it again");
       }
@@ -269,15 +262,8 @@ final class OsvFiles {
         value(json, name);
       } while (json.nextToken() != null);
       return Optional.empty();
-    } catch (UnexpectedEndOfInputException cut) {
-      return Optional.of(" ends in the middle of its JSON: download it again");
-    } catch (StreamConstraintsException excessive) {
-      return Optional.of(" is nested too deeply, or has too many values");
     } catch (JacksonException invalid) {
-      var at = invalid.getLocation();
-      var place =
-          at == null ? "" : ", line %d, column %d,".formatted(at.getLineNr(), at.getColumnNr());
-      return Optional.of(place + " is not valid JSON");
+      return Optional.of(DownloadedJson.fault(invalid, "too many values"));
     }
   }
 

@@ -20,7 +20,7 @@ final class OsvZip {
   private static final int MAX_UNPACKED_MIB = 1024;
 
   interface Reader {
-    void read(String name, String text) throws IOException;
+    void read(String name, byte[] bytes) throws IOException;
   }
 
   private OsvZip() {}
@@ -57,8 +57,7 @@ final class OsvZip {
       for (var entries = zip.entries(); entries.hasMoreElements(); ) {
         var entry = entries.nextElement();
         if (!entry.isDirectory() && isWanted.test(entry.getName())) {
-          reader.read(
-              OsvRecord.line(entry.getName()) + " in " + file, TextFile.of(bytes(zip, entry)));
+          reader.read(OsvRecord.line(entry.getName()) + " in " + file, bytes(zip, entry));
         }
       }
     } catch (ZipException | EOFException damaged) {

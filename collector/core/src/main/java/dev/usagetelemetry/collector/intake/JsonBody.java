@@ -2,8 +2,7 @@ package dev.usagetelemetry.collector.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import dev.usagetelemetry.collector.schema.TextFile;
 import java.util.Arrays;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -62,7 +61,8 @@ final class JsonBody {
                           .maxNestingDepth(MAX_REQUEST_DEPTH)
                           .maxNumberLength(MAX_NUMBER_DIGITS)
                           .maxTokenCount(MAX_TOKENS)
-                          .maxNameLength(MAX_NAME_LENGTH)
+                          // Jackson counts a name's bytes, of which a character has up to three.
+                          .maxNameLength(3 * MAX_NAME_LENGTH)
                           .build())
                   .build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -75,13 +75,8 @@ final class JsonBody {
     if (body.length > MAX_BYTES) {
       throw RefusedRequest.tooLong(MAX_BYTES);
     }
-    var json = withoutByteOrderMark(body);
     try {
-      // Decode as UTF-8 here, because Jackson would also detect and accept UTF-16.
-      var bytes = ByteBuffer.wrap(body, json.offset(), json.length());
-      return STRICT.readTree(UTF_8.newDecoder().decode(bytes).toString());
-    } catch (CharacterCodingException notUtf8) {
-      throw new RefusedRequest(BAD_REQUEST, "not UTF-8");
+      return STRICT.readTree(body);
     } catch (StreamConstraintsException tooMuch) {
       throw new RefusedRequest(BAD_REQUEST, limit(String.valueOf(tooMuch.getMessage())));
     } catch (JacksonException malformed) {
@@ -107,6 +102,9 @@ final class JsonBody {
    * sender's text.
    */
   static RefusedRequest notJson(JacksonException malformed) {
+    if (TextFile.isMalformedUtf8(malformed)) {
+      return new RefusedRequest(BAD_REQUEST, "not UTF-8");
+    }
     var where = malformed.getLocation();
     return new RefusedRequest(
         BAD_REQUEST,

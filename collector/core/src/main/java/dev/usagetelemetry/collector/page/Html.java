@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
 import com.samskivert.mustache.DefaultCollector;
-import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,14 +26,6 @@ final class Html {
       List.of("page.css", "product.css", "fleet.css", "print.css");
 
   /**
-   * Escapes text for HTML. Single quotes need no escaping, because every attribute in the templates
-   * uses double quotes.
-   */
-  private static final Mustache.Escaper ESCAPER =
-      Escapers.simple(
-          new String[][] {{"&", "&amp;"}, {"<", "&lt;"}, {">", "&gt;"}, {"\"", "&quot;"}});
-
-  /**
    * Makes a Mustache section treat an empty string as false. JMustache's option {@code
    * emptyStringIsFalse} is too slow, because it calls {@code toString()} on every section's value.
    */
@@ -56,7 +47,6 @@ final class Html {
     var style = STYLES.stream().map(Html::resource).collect(Collectors.joining());
     var html = new StringWriter();
     Mustache.compiler()
-        .withEscaper(ESCAPER)
         .withLoader(name -> new StringReader(template(name)))
         .strictSections(true)
         .withCollector(new EmptyTextIsFalse())

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.release;
 
 import dev.usagetelemetry.collector.release.Subjects.Subject;
+import dev.usagetelemetry.collector.schema.DownloadedJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -16,10 +17,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.exc.UnexpectedEndOfInputException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -58,13 +55,7 @@ final class EndOfLifeFile {
    */
   private static final JsonMapper MAPPER =
       new JsonMapper(
-          JsonFactory.builder()
-              .enable(
-                  JsonReadFeature.ALLOW_JAVA_COMMENTS,
-                  JsonReadFeature.ALLOW_YAML_COMMENTS,
-                  JsonReadFeature.ALLOW_TRAILING_COMMA)
-              .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(1024).build())
-              .build());
+          DownloadedJson.factory(StreamReadConstraints.builder().maxStringLength(1024).build()));
 
   private final Path file;
   private final Subjects subjects;
@@ -93,22 +84,15 @@ final class EndOfLifeFile {
   }
 
   /**
-   * Parses the text of a file from endoflife.date.
+   * Parses a file from endoflife.date.
    *
    * @throws IOException with one line that names the file and the cause
    */
-  static Contents read(Path file, String text, Subjects subjects) throws IOException {
-    try (var json = MAPPER.createParser(text)) {
+  static Contents read(Path file, byte[] bytes, Subjects subjects) throws IOException {
+    try (var json = MAPPER.createParser(bytes)) {
       return new EndOfLifeFile(file, subjects, json).readResponses();
-    } catch (UnexpectedEndOfInputException cut) {
-      throw new IOException(file + " ends in the middle of its JSON: download it again", cut);
-    } catch (StreamConstraintsException excessive) {
-      throw new IOException(file + " is nested too deeply, or has too long a value", excessive);
     } catch (JacksonException broken) {
-      var at = broken.getLocation();
-      var place =
-          at == null ? "" : ", line %d, column %d,".formatted(at.getLineNr(), at.getColumnNr());
-      throw new IOException(file + place + " is not valid JSON", broken);
+      throw new IOException(file + DownloadedJson.fault(broken, "too long a value"), broken);
     }
   }
 

@@ -42,7 +42,7 @@ final class LineReader {
     lines.map(LineReader::withoutComment).forEach(order::learn);
   }
 
-  private static String withoutComment(String line) {
+  static String withoutComment(String line) {
     return COMMENT.matcher(line).replaceFirst("");
   }
 

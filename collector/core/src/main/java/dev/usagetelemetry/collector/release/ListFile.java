@@ -1,10 +1,12 @@
 package dev.usagetelemetry.collector.release;
 
+import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Reads a version list that a user maintains, and warns about the lines that it does not
@@ -23,6 +25,9 @@ final class ListFile {
   private static final String AMBIGUOUS =
       "has an ambiguous date, which is left out: write year, month and day, as in 2026-12-31";
 
+  /** Matches what a malformed byte is decoded to, and the NUL of UTF-16 without a mark. */
+  private static final Pattern GARBLED = Pattern.compile("[\\uFFFD\\x00]");
+
   private ListFile() {}
 
   static List<Entry> read(Path file, String text, Subjects subjects, Consumer<String> warnings)
@@ -35,6 +40,9 @@ final class ListFile {
     var number = 0;
     for (var line : text.lines().toList()) {
       number++;
+      if (GARBLED.matcher(LineReader.withoutComment(line)).find()) {
+        throw new IOException("%s, line %d,%s".formatted(file, number, TextFile.NOT_UTF_8));
+      }
       var entries = line.length() > MAX_LINE_LENGTH ? null : reader.read(line).orElse(null);
       if (entries == null || entries.stream().anyMatch(Entry::isAmbiguous)) {
         problems.add("line %d, %s".formatted(number, entries == null ? UNREAD : AMBIGUOUS));

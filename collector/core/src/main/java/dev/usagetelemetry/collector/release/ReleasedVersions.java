@@ -93,9 +93,10 @@ public final class ReleasedVersions {
     var subjects = new Subjects(products);
     var entries = new ArrayList<Entry>();
     for (var file : files) {
-      var text = TextFile.read(file);
+      var bytes = TextFile.bytes(file);
+      var text = TextFile.decodeLeniently(bytes);
       if (EndOfLifeFile.isJson(text)) {
-        var contents = EndOfLifeFile.read(file, text, subjects);
+        var contents = EndOfLifeFile.read(file, bytes, subjects);
         var lines = contents.lines();
         var day = Objects.requireNonNullElse(contents.generated(), AsOf.written(file));
         // A file that is only about products which the user added is not treated as a download, so

@@ -1,40 +1,58 @@
 package dev.usagetelemetry.collector.schema;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.input.BOMInputStream;
+import tools.jackson.core.JacksonException;
 
 /**
- * Reads a text file in any encoding that a user is likely to save. Most files are UTF-8, Notepad
- * adds a byte order mark, PowerShell's {@code >} writes UTF-16, and older editors on Windows write
- * Windows-1252.
+ * Reads a user's text file as UTF-8, or in the encoding of its byte order mark. Notepad can add
+ * such a mark, and PowerShell's {@code >} writes UTF-16 with a mark.
  */
 public final class TextFile {
 
-  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-  private static final char BYTE_ORDER_MARK = '\ufeff';
   public static final int MAX_MIB = 16;
+
+  /** The phrase that follows the name of a file in another encoding. */
+  public static final String NOT_UTF_8 = " is not UTF-8 text: save it as UTF-8";
 
   private TextFile() {}
 
+  /**
+   * Returns a file's text without its byte order mark.
+   *
+   * @throws IOException with one line that names the file and the cause
+   */
   public static String read(Path file) throws IOException {
-    return of(bytes(file));
+    try {
+      var text = decode(bytes(file), CodingErrorAction.REPORT);
+      // UTF-16 without a mark can be valid UTF-8 too, in which every second character is NUL.
+      if (text.contains("\0")) {
+        throw new IOException(file + NOT_UTF_8);
+      }
+      return text;
+    } catch (CharacterCodingException malformed) {
+      throw new IOException(file + NOT_UTF_8, malformed);
+    }
   }
 
-  /** Decodes a file's bytes, and drops a byte order mark. */
-  public static String of(byte[] bytes) {
-    var text = decode(bytes);
-    return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);
+  /** Decodes a file's bytes, with U+FFFD in place of each malformed sequence. */
+  public static String decodeLeniently(byte[] bytes) throws IOException {
+    return decode(bytes, CodingErrorAction.REPLACE);
   }
 
-  private static byte[] bytes(Path file) throws IOException {
+  /** Returns a file's bytes, and fails if there are more than {@link #MAX_MIB} MiB. */
+  public static byte[] bytes(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a folder");
     }
@@ -47,20 +65,25 @@ public final class TextFile {
     }
   }
 
-  private static String decode(byte[] bytes) {
-    if (bytes.length >= 2 && (isPair(bytes, 0xff, 0xfe) || bytes[1] == 0)) {
-      return new String(bytes, UTF_16LE);
-    } else if (bytes.length >= 2 && (isPair(bytes, 0xfe, 0xff) || bytes[0] == 0)) {
-      return new String(bytes, UTF_16BE);
-    }
-    try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException notUtf8) {
-      return new String(bytes, WINDOWS_1252);
-    }
+  /**
+   * Returns whether Jackson has failed on bytes that are not UTF-8. It has no exception type for
+   * that.
+   */
+  public static boolean isMalformedUtf8(JacksonException failure) {
+    return String.valueOf(failure.getOriginalMessage()).startsWith("Invalid UTF-8");
   }
 
-  private static boolean isPair(byte[] bytes, int first, int second) {
-    return (bytes[0] & 0xff) == first && (bytes[1] & 0xff) == second;
+  private static String decode(byte[] bytes, CodingErrorAction ifMalformed) throws IOException {
+    try (var in =
+        BOMInputStream.builder()
+            .setByteArray(bytes)
+            .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE)
+            .get()) {
+      return Charset.forName(requireNonNullElse(in.getBOMCharsetName(), "UTF-8"))
+          .newDecoder()
+          .onMalformedInput(ifMalformed)
+          .decode(ByteBuffer.wrap(in.readAllBytes()))
+          .toString();
+    }
   }
 }
