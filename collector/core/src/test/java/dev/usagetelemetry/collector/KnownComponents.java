@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector;
 
 import dev.usagetelemetry.collector.schema.BuiltInProfile;
 import dev.usagetelemetry.collector.schema.BuiltIns;
+import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public final class KnownComponents {
 
   /** The products of some schemas. */
   public static Products with(List<Path> schemas) throws IOException {
-    return Products.with(BUILT_INS, schemas);
+    return Products.withNamed(BUILT_INS, schemas.stream().map(NamedSchema::of).toList());
   }
 
   private static BuiltInProfile profile(String artifact) {

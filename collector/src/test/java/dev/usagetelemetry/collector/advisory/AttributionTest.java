@@ -3,8 +3,8 @@ package dev.usagetelemetry.collector.advisory;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.BuiltInProducts;
 import dev.usagetelemetry.collector.JobMq;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
@@ -31,7 +31,7 @@ class AttributionTest {
 
   @BeforeAll
   static void readProducts() throws IOException {
-    products = Products.with(BundledSchemas.read(), List.of(JobMq.SCHEMA));
+    products = BuiltInProducts.with(List.of(JobMq.SCHEMA));
   }
 
   @ParameterizedTest

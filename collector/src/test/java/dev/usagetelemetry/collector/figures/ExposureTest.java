@@ -4,15 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.usagetelemetry.collector.BuiltInProducts;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.exposure.FixSpread;
 import dev.usagetelemetry.collector.fleet.Truth;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,11 +84,7 @@ class ExposureTest {
   private ProductFigures figures(JobMq product, String records, int minGroup) throws Exception {
     var file = Files.writeString(folder.resolve("osv.json"), records);
     var advisories =
-        Osv.read(
-            "job-mq",
-            file,
-            Products.with(BundledSchemas.read(), List.of(JobMq.SCHEMA)),
-            warning -> {});
+        Osv.read("job-mq", file, BuiltInProducts.with(List.of(JobMq.SCHEMA)), warning -> {});
     var policy = Policies.withAdvisories(Policies.of(new Threshold(minGroup)), advisories);
     return product.figures(policy, JobMq.TODAY).products().get(0);
   }

@@ -4,8 +4,8 @@ import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.BuiltInProducts;
 import dev.usagetelemetry.collector.Policies;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
@@ -95,8 +95,7 @@ class ExtremeValuesTest {
 
   private List<String> charts(String schema, String message) throws Exception {
     var products =
-        Products.with(
-            BundledSchemas.read(), List.of(Files.writeString(folder.resolve("own.json"), schema)));
+        BuiltInProducts.with(List.of(Files.writeString(folder.resolve("own.json"), schema)));
     var data = DataFolder.in(folder.resolve("data"));
     try (var store = DayFiles.withoutExpiry(data, products)) {
       store.store(DAY, List.of(new StoredMessage("own", UUID.randomUUID(), message)));

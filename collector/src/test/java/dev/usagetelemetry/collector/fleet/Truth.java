@@ -38,7 +38,7 @@ public final class Truth {
     var product = folder.products().named("job-mq");
     var fleet = Fleet.of(List.of(product), nodes, 7, first, today);
     try (var store = DayFiles.withoutExpiry(folder.data(), folder.products())) {
-      new PastDays(folder.reader(), store).store(fleet, first, today);
+      new PastDays(folder.reader(), store).store(fleet, first, today, stored -> {});
     }
     return new Truth(fleet, product);
   }

@@ -2,11 +2,10 @@ package dev.usagetelemetry.collector.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.cli.BundledSchemas;
+import dev.usagetelemetry.collector.BuiltInProducts;
 import dev.usagetelemetry.collector.history.RandomHistory.Release;
 import dev.usagetelemetry.collector.history.RandomHistory.Sent;
 import dev.usagetelemetry.collector.history.RandomHistory.ValueType;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +77,7 @@ class AnyHistoryTest {
         var messages = history.messages();
         var texts = messages.stream().map(Sent::text).toList();
         if (hasIntake) {
-          depot.postThrough(Products.with(BundledSchemas.read(), schemas), day, texts);
+          depot.postThrough(BuiltInProducts.with(schemas), day, texts);
         } else {
           depot.post(day, texts.toArray(String[]::new));
         }

@@ -1,12 +1,11 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.folder.DataFolder;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +51,7 @@ class BackupIT {
       Files.move(
           Files.writeString(folder.resolve("next"), "+0d"), clock, StandardCopyOption.ATOMIC_MOVE);
       // The collector's own timer for packing does not follow a clock that jumps.
-      var archive =
-          new Archive(DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()));
+      var archive = new Archive(DataFolder.in(data), BUILT_IN);
       var packing =
           CompletableFuture.runAsync(
               () ->

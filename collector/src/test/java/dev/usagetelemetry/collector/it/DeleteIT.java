@@ -1,13 +1,12 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.BadInputs;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.FolderText;
 import dev.usagetelemetry.collector.store.StoredMessage;
@@ -85,9 +84,7 @@ class DeleteIT {
   private static Set<UUID> storePastDays(Path data) throws Exception {
     var nodes = new HashSet<UUID>();
     var today = LocalDate.now(ZoneOffset.UTC);
-    try (var store =
-        DayFiles.withoutExpiry(
-            DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()))) {
+    try (var store = DayFiles.withoutExpiry(DataFolder.in(data), BUILT_IN)) {
       for (var ago = 1; ago <= 4; ago++) {
         var node = UUID.randomUUID();
         nodes.add(node);

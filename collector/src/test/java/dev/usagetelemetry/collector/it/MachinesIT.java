@@ -1,11 +1,10 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.folder.DataFolder;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.DayFiles;
 import dev.usagetelemetry.collector.store.StoredMessage;
 import java.nio.file.Files;
@@ -37,10 +36,7 @@ class MachinesIT {
   static void storeDays() throws Exception {
     var usual = new Machine(folder, Machine.JAVA);
     usual.run(FLEET + "data");
-    try (var store =
-        DayFiles.withoutExpiry(
-            DataFolder.in(folder.resolve("data")),
-            Products.with(BundledSchemas.read(), List.of()))) {
+    try (var store = DayFiles.withoutExpiry(DataFolder.in(folder.resolve("data")), BUILT_IN)) {
       store.store(
           LocalDate.now(ZoneOffset.UTC).minusDays(2),
           List.of(new StoredMessage("jetty", UUID.randomUUID(), "{}")));

@@ -1,12 +1,11 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.BadInputs;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,8 +31,7 @@ final class Nodes {
   /** Packs all days, and returns their nodes, including duplicates. */
   static List<UUID> packed(Path data) throws IOException, SQLException {
     var tomorrow = LocalDate.now(ZoneOffset.UTC).plusDays(1);
-    new Archive(DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()))
-        .tidy(tomorrow, Period.ofYears(1));
+    new Archive(DataFolder.in(data), BUILT_IN).tidy(tomorrow, Period.ofYears(1));
     var nodes = new ArrayList<UUID>();
     try (var connection = DuckDb.inMemory(data.resolve(".scratch"));
         var statement = connection.createStatement();

@@ -1,13 +1,12 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.advisory.Osv;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.folder.DataFolder;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.FolderText;
 import java.net.HttpURLConnection;
@@ -75,7 +74,7 @@ class OwnFleetIT {
           .as("through a proxy, without a password")
           .isEqualTo(403);
     }
-    new Archive(DataFolder.in(data), Products.with(BundledSchemas.read(), List.of()))
+    new Archive(DataFolder.in(data), BUILT_IN)
         .tidy(LocalDate.now(ZoneOffset.UTC).plusDays(1), Period.ofYears(1));
   }
 

@@ -2,13 +2,12 @@ package dev.usagetelemetry.collector.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.collector.BuiltInProducts;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.page.Page;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,11 +113,7 @@ class PageControlsIT {
             folder.resolve("osv.json"),
             Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=3.9.0"));
     var advisories =
-        Osv.read(
-            "job-mq",
-            records,
-            Products.with(BundledSchemas.read(), List.of(schema)),
-            warning -> {});
+        Osv.read("job-mq", records, BuiltInProducts.with(List.of(schema)), warning -> {});
     var figures =
         product.figures(
             Policies.withAdvisories(Policies.of(new Threshold(minGroup)), advisories), JobMq.TODAY);

@@ -1,15 +1,14 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.advisory.Osv;
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.LabeledMessages;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.server.Access;
 import dev.usagetelemetry.collector.store.DayFiles;
 import java.io.IOException;
@@ -268,7 +267,7 @@ class PrometheusIT {
 
   private static void report(Path data, LocalDate day, String service, String version)
       throws Exception {
-    var products = Products.with(BundledSchemas.read(), List.of());
+    var products = BUILT_IN;
     var intake = new LabeledMessages(products, day.atStartOfDay().toInstant(ZoneOffset.UTC));
     try (var store = DayFiles.withoutExpiry(DataFolder.in(data), products)) {
       store.store(

@@ -1,10 +1,9 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usagetelemetry.collector.cli.BundledSchemas;
-import dev.usagetelemetry.collector.schema.Products;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +60,7 @@ class ReleasesBenchmark {
 
   /** Kafka's, where each release has a field and a token of its own, and retypes a field. */
   private List<String> schemas() throws IOException {
-    var kafka = Products.with(BundledSchemas.read(), List.of()).named("kafka").document();
+    var kafka = BUILT_IN.named("kafka").document();
     var options = new ArrayList<String>();
     for (var release = 1; release <= SCHEMAS; release++) {
       var schema = kafka.deepCopy();

@@ -84,7 +84,7 @@ class ScaleBenchmark {
     var fleet = Fleet.of(products, 100_000, 7, today.minusDays(1), today);
     var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
     try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
-      new PastDays(reader, store).store(fleet, today.minusDays(1), today);
+      new PastDays(reader, store).store(fleet, today.minusDays(1), today, stored -> {});
     }
     var unused = page("to warm up", archive, data, 20);
     var publicBefore = page("for others, without today", archive, data, 20);

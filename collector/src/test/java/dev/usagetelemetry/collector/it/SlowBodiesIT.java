@@ -1,15 +1,14 @@
 package dev.usagetelemetry.collector.it;
 
+import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.usagetelemetry.collector.cli.BundledSchemas;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.Networks;
 import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.intake.UnknownFields;
-import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.server.Access;
 import dev.usagetelemetry.collector.server.Collector;
 import dev.usagetelemetry.collector.server.Documents;
@@ -75,9 +74,7 @@ class SlowBodiesIT {
             return true;
           }
         };
-    var reader =
-        new MessageReader(
-            Products.with(BundledSchemas.read(), List.of()), new UnknownFields(metrics));
+    var reader = new MessageReader(BUILT_IN, new UnknownFields(metrics));
     var documents = new Documents(store::isUp, metrics);
     collector =
         Collector.start(

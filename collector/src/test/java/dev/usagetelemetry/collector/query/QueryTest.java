@@ -59,8 +59,8 @@ class QueryTest {
     try (var store = DayFiles.withoutExpiry(data, BUILT_IN)) {
       // Each day takes time. The queries need one before the newest release, and a whole week.
       var days = new PastDays(reader, store);
-      days.store(fleet, FIRST, FIRST.plusDays(1));
-      days.store(fleet, TODAY.minusDays(9), TODAY);
+      days.store(fleet, FIRST, FIRST.plusDays(1), stored -> {});
+      days.store(fleet, TODAY.minusDays(9), TODAY, stored -> {});
     }
     figures = Map.of(1, figures(1), 20, figures(20));
   }

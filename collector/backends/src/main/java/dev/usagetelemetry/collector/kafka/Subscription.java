@@ -270,7 +270,7 @@ final class Subscription implements AutoCloseable {
 
   /**
    * Closes the clients, after committing the offsets if all polled messages are stored. The commit
-   * keeps the next store, even of an earlier release, from reading them again.
+   * keeps the next store from reading them again.
    */
   @Override
   public void close() throws IOException {

@@ -40,8 +40,7 @@ final class Packages {
         add(product.id(), product.packages());
         named.add(product.id());
       } else if (stock != null) {
-        // A schema from an earlier release names no packages, so use those of the product's
-        // built-in profile.
+        // A schema need not name packages, so use those of the product's built-in profile.
         add(product.id(), stock.packages());
       } else {
         lacking.add(product.id());

@@ -46,8 +46,8 @@ public final class NodeKey {
     } else if (attempts != null) {
       return digest(attempts + "\n" + text);
     }
-    // Older agents send no retry key. Identical servers are more common than retries, so equal
-    // messages count as one node only if they have a value that no other server would send.
+    // A script or a relay may send no retry key. Identical servers are more common than retries, so
+    // equal messages count as one node only if they have a value that no other server would send.
     return digest(isUnique(message) ? text : UUID.randomUUID().toString());
   }
 

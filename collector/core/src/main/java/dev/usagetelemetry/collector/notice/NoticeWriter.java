@@ -86,8 +86,7 @@ final class NoticeWriter {
 
   /**
    * Adds the version ranges for which advisories may be missing. Returns false if they do not fit
-   * or one has no end. The caller must then mark all advisories as incomplete, which agents of
-   * 1.0.0 understand too.
+   * or one has no end. The caller must then mark all advisories as incomplete.
    */
   private static boolean addUnclear(List<VersionRange> ranges, ObjectNode document) {
     return ranges.isEmpty()

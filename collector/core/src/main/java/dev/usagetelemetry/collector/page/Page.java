@@ -56,7 +56,7 @@ public final class Page {
 
   /**
    * Returns the content of figures.json. A chart's bar without a number is left out, because
-   * released scripts expect one.
+   * scripts that read the file expect a number in each row.
    */
   public static String json(Figures figures) {
     var products =

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,10 +36,6 @@ public final class Products {
     this.known = known;
     this.builtIns = builtIns;
     this.deleted = deleted;
-  }
-
-  public static Products with(BuiltIns builtIns, List<Path> files) throws IOException {
-    return withNamed(builtIns, files.stream().map(NamedSchema::of).toList());
   }
 
   /**

@@ -69,7 +69,7 @@ final class MergeRule {
   /**
    * Returns whether {@code message} could be the last message that was merged into {@code row}: it
    * has the same uptime and version, and no higher counter. This detects repeated messages for rows
-   * from releases up to 1.1.0, which list no fingerprints.
+   * without fingerprints: those in format 1, and those that have lost a field to a deletion.
    */
   boolean mayBeLastOf(ObjectNode row, ObjectNode message) {
     return (long) seconds(row.path("uptime")) == (long) seconds(message.path("uptime"))

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +66,7 @@ class GroupingTest {
     for (var trial = 0; trial < 10_000; trial++) {
       var nodes = new HashMap<String, Headcount>();
       for (var label = 0; label < 1 + random.nextInt(8); label++) {
-        nodes.put("v" + label, Headcount.of(random.nextInt(60)));
+        nodes.put("v" + label, servers(random.nextInt(60)));
       }
       var breakdown = new Threshold(MIN_GROUP).breakdown(nodes);
 
@@ -118,9 +119,9 @@ class GroupingTest {
   @Test
   void a_chart_over_time_does_not_name_the_day_on_which_a_few_were_there() {
     var days = new TreeMap<Integer, Map<String, Headcount>>();
-    days.put(1, Map.of("a", Headcount.of(100), "b", Headcount.of(103)));
-    days.put(2, Map.of("a", Headcount.of(99), "b", Headcount.of(103), "rare", Headcount.of(1)));
-    days.put(3, Map.of("a", Headcount.of(100), "b", Headcount.of(98)));
+    days.put(1, Map.of("a", servers(100), "b", servers(103)));
+    days.put(2, Map.of("a", servers(99), "b", servers(103), "rare", servers(1)));
+    days.put(3, Map.of("a", servers(100), "b", servers(98)));
 
     assertThat(new Threshold(MIN_GROUP).breakdowns(days).values())
         .as("the same group is blurred on each day")
@@ -132,7 +133,7 @@ class GroupingTest {
   void a_point_is_within_twenty_nodes_or_a_gap_and_never_follows_the_hidden_nodes() {
     var points = new HashMap<String, Integer>();
     for (var hidden = 1; hidden < 300; hidden++) {
-      var groups = Map.of("a", Headcount.of(400 - hidden), "rare", new Headcount(hidden, 1, 1));
+      var groups = Map.of("a", servers(400 - hidden), "rare", new Headcount(hidden, 1, 1));
       var point =
           new Threshold(MIN_GROUP).breakdowns(new TreeMap<>(Map.of(1, groups))).get(1).count("a");
 
@@ -208,13 +209,7 @@ class GroupingTest {
       var customer = new Headcount(20 + random.nextInt(30), 1, 1);
       days.put(
           LocalDate.ofEpochDay(day),
-          Map.of(
-              "a",
-              Headcount.of(20 + random.nextInt(60)),
-              "b",
-              Headcount.of(300),
-              "rare",
-              customer));
+          Map.of("a", servers(20 + random.nextInt(60)), "b", servers(300), "rare", customer));
     }
     var points = new HashMap<LocalDate, Trend.Day>();
     threshold
@@ -233,8 +228,8 @@ class GroupingTest {
   @Test
   void a_range_over_time_has_the_true_percentage_on_a_day_that_hides_nobody() {
     var days = new TreeMap<Integer, Map<String, Headcount>>();
-    days.put(1, Map.of("a", Headcount.of(26), "b", Headcount.of(24), "rare", Headcount.of(1)));
-    days.put(2, Map.of("a", Headcount.of(26), "b", Headcount.of(24)));
+    days.put(1, Map.of("a", servers(26), "b", servers(24), "rare", servers(1)));
+    days.put(2, Map.of("a", servers(26), "b", servers(24)));
 
     var share = new Threshold(MIN_GROUP).breakdowns(days).get(2).share("b");
 
@@ -331,14 +326,14 @@ class GroupingTest {
   }
 
   private static Cell cell(String label, long installations) {
-    return new Cell(label, Headcount.of(installations));
+    return new Cell(label, servers(installations));
   }
 
   private static List<Steps.Range> steps(int minGroup, Map<Long, Long> counts, String unit) {
     return Steps.of(
         minGroup,
         counts.entrySet().stream()
-            .collect(toMap(Map.Entry::getKey, each -> Headcount.of(each.getValue()))),
+            .collect(toMap(Map.Entry::getKey, each -> servers(each.getValue()))),
         unit);
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -54,7 +55,7 @@ class RangesTest {
 
   private static List<Partition.Group> groups(int... sizes) {
     return IntStream.of(sizes)
-        .mapToObj(size -> new Partition.Group(Headcount.of(size), List.of()))
+        .mapToObj(size -> new Partition.Group(servers(size), List.of()))
         .toList();
   }
 

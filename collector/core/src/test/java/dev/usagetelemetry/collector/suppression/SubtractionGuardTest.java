@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.duckdb.DuckDb;
@@ -51,8 +52,7 @@ class SubtractionGuardTest {
               new Group("new", "i < 63"),
               new Group("old", "i BETWEEN 63 AND 96"),
               new Group("other", ""));
-      var counts =
-          Map.of("new", Headcount.of(63), "old", Headcount.of(34), "rare", Headcount.of(3));
+      var counts = Map.of("new", servers(63), "old", servers(34), "rare", servers(3));
       var versions = Division.of("version", "", "", groups, THRESHOLD.breakdown(counts));
 
       assertThat(second(nodes, versions, "i BETWEEN 63 AND 96")).hasToString("[40, 60]");
@@ -100,6 +100,6 @@ class SubtractionGuardTest {
         "title",
         "about",
         List.of(new Group("yes", condition), new Group("no", "NOT (" + condition + ")")),
-        THRESHOLD.breakdown(Map.of("yes", Headcount.of(count), "no", Headcount.of(100 - count))));
+        THRESHOLD.breakdown(Map.of("yes", servers(count), "no", servers(100 - count))));
   }
 }

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.suppression;
 
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.logic.Ternary;
@@ -76,7 +77,7 @@ class SurveyTest {
   }
 
   private static Partition.Group group(int installations) {
-    return new Partition.Group(Headcount.of(installations), List.of());
+    return new Partition.Group(servers(installations), List.of());
   }
 
   private static @Nullable Long count(Proportion share) {

@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.suppression;
 
 import static dev.usagetelemetry.collector.suppression.Headcount.NONE;
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,9 +31,9 @@ class ThresholdTest {
     assertThat(threshold.count(19)).isNull();
     assertThat(threshold.count(20)).hasToString("20");
     assertThat(threshold.count(CUSTOMER)).isNull();
-    assertThat(threshold.count(CUSTOMER.plus(Headcount.of(19)))).hasToString("219");
+    assertThat(threshold.count(CUSTOMER.plus(servers(19)))).hasToString("219");
 
-    assertThat(threshold.rounded(Headcount.of(19))).isNull();
+    assertThat(threshold.rounded(servers(19))).isNull();
     assertThat(threshold.countOrZero(0)).hasToString("0");
     assertThat(new Threshold(0).nonZeroCount(0)).isNull();
   }
@@ -40,7 +41,7 @@ class ThresholdTest {
   @Test
   void a_proportion_hides_a_few_but_not_nobody() {
     assertThat(words(share(19, 12_400))).isEqualTo("fewer than 20");
-    assertThat(words(threshold.proportion(CUSTOMER, Headcount.of(400), NONE)))
+    assertThat(words(threshold.proportion(CUSTOMER, servers(400), NONE)))
         .isEqualTo("fewer than 20");
     assertThat(words(share(0, 12_400))).isEqualTo("0: 0%");
     assertThat(words(share(47, 1_000))).isEqualTo("40: 4%");
@@ -75,11 +76,10 @@ class ThresholdTest {
 
   @Test
   void nothing_is_derived_from_a_small_group() {
-    assertThat(threshold.extrapolated(Headcount.of(19), 100, 1_000)).isNull();
-    assertThat(threshold.extrapolated(Headcount.of(20), 100, 1_000)).hasToString("200");
+    assertThat(threshold.extrapolated(servers(19), 100, 1_000)).isNull();
+    assertThat(threshold.extrapolated(servers(20), 100, 1_000)).hasToString("200");
     assertThat(threshold.median(7, CUSTOMER)).isNull();
-    assertThat(
-            threshold.cells(List.of(CUSTOMER, Headcount.of(400)), CUSTOMER.plus(Headcount.of(400))))
+    assertThat(threshold.cells(List.of(CUSTOMER, servers(400)), CUSTOMER.plus(servers(400))))
         .isEmpty();
   }
 
@@ -91,10 +91,8 @@ class ThresholdTest {
         for (var share :
             Arrays.asList(
                 share(count, total),
-                threshold.proportion(
-                    Headcount.of(count), Headcount.of(total - count), Headcount.of(7)),
-                threshold.proportion(
-                    Headcount.of(count), Headcount.of(total - count), Headcount.of(70)),
+                threshold.proportion(servers(count), servers(total - count), servers(7)),
+                threshold.proportion(servers(count), servers(total - count), servers(70)),
                 partition(count, total - count).get(0))) {
           var percent = requireNonNull(requireNonNull(share).percent()).number().doubleValue();
           var atMost = share.percentAtMost();
@@ -115,20 +113,20 @@ class ThresholdTest {
     for (var total = 40; total < 140; total++) {
       for (var few = 2; few < 20; few++) {
         assertThat(share(total - few, total)).isEqualTo(share(total - 1, total));
-        assertThat(threshold.proportion(Headcount.of(total - few), NONE, Headcount.of(few)))
+        assertThat(threshold.proportion(servers(total - few), NONE, servers(few)))
             .as("of those who do not report")
-            .isEqualTo(threshold.proportion(Headcount.of(total - 1), NONE, Headcount.of(1)));
+            .isEqualTo(threshold.proportion(servers(total - 1), NONE, servers(1)));
       }
     }
   }
 
   @Test
   void all_but_one_customer_does_not_tell_its_nodes() {
-    assertThat(threshold.proportion(Headcount.of(800), CUSTOMER, NONE))
-        .isEqualTo(threshold.proportion(Headcount.of(700), new Headcount(300, 1, 1), NONE));
+    assertThat(threshold.proportion(servers(800), CUSTOMER, NONE))
+        .isEqualTo(threshold.proportion(servers(700), new Headcount(300, 1, 1), NONE));
     var groups =
         threshold.partition(
-            Stream.of(CUSTOMER, Headcount.of(100), Headcount.of(700))
+            Stream.of(CUSTOMER, servers(100), servers(700))
                 .map(each -> new Partition.Group(each, List.of()))
                 .toList());
     assertThat(words(groups.get(2))).isEqualTo("20: 2 to 91%");
@@ -147,7 +145,7 @@ class ThresholdTest {
   void a_group_that_bars_show_anyway_is_exact() {
     var groups =
         threshold.partition(
-            List.of(new Partition.Group(Headcount.of(45), List.of(new Figure(45))), group(55)));
+            List.of(new Partition.Group(servers(45), List.of(new Figure(45))), group(55)));
     assertThat(List.of(groups.get(0), groups.get(1)))
         .map(ThresholdTest::words)
         .containsExactly("45: 45%", "55: 55%");
@@ -169,12 +167,12 @@ class ThresholdTest {
             count ->
                 days.put(
                     DAY.plusDays(days.size()),
-                    new Trend.Day(Headcount.of(count), Headcount.of(90 - count), 0)));
+                    new Trend.Day(servers(count), servers(90 - count), 0)));
     return days.keySet().stream().map(Trend.of(days, threshold)::get).toList();
   }
 
   private @Nullable Proportion share(long count, long total) {
-    return threshold.proportion(Headcount.of(count), Headcount.of(total - count), NONE);
+    return threshold.proportion(servers(count), servers(total - count), NONE);
   }
 
   private Partition partition(long... counts) {
@@ -182,7 +180,7 @@ class ThresholdTest {
   }
 
   private static Partition.Group group(long installations) {
-    return new Partition.Group(Headcount.of(installations), List.of());
+    return new Partition.Group(servers(installations), List.of());
   }
 
   private static String words(@Nullable Proportion share) {

@@ -29,11 +29,6 @@ public final class PastDays {
     this.store = store;
   }
 
-  public void store(Fleet fleet, LocalDate first, LocalDate today)
-      throws SQLException, IOException, InterruptedException {
-    store(fleet, first, today, day -> {});
-  }
-
   /** Stores the fleet's messages from {@code first} up to, but not including, {@code today}. */
   public void store(Fleet fleet, LocalDate first, LocalDate today, Consumer<LocalDate> progress)
       throws SQLException, IOException, InterruptedException {

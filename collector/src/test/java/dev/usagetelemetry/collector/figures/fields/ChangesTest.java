@@ -1,6 +1,7 @@
 package dev.usagetelemetry.collector.figures.fields;
 
 import static dev.usagetelemetry.collector.BuiltInProducts.BUILT_IN;
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -16,7 +17,6 @@ import dev.usagetelemetry.collector.fleet.ReportTable;
 import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.suppression.Division;
-import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -103,7 +103,7 @@ class ChangesTest {
               "",
               List.of(new Division.Group("yes", "flag"), new Division.Group("no", "NOT flag")),
               new Threshold(minGroup)
-                  .breakdown(Map.of("yes", Headcount.of(now), "no", Headcount.of(1000 - now))));
+                  .breakdown(Map.of("yes", servers(now), "no", servers(1000 - now))));
       var flags =
           "SELECT DATE '%s' AS day, '1.0' AS version, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
       var both =

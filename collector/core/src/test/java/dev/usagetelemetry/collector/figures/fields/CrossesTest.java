@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.figures.fields;
 
+import static dev.usagetelemetry.collector.suppression.Headcounts.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
@@ -9,7 +10,6 @@ import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Division.Group;
-import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -28,14 +28,14 @@ class CrossesTest {
           "Flag",
           "",
           List.of(new Group("yes", "flag"), new Group("no", "NOT flag")),
-          new Threshold(20).breakdown(Map.of("yes", Headcount.of(55), "no", Headcount.of(45))));
+          new Threshold(20).breakdown(Map.of("yes", servers(55), "no", servers(45))));
   private static final Division VERSION =
       new Division(
           "version",
           "Version",
           "",
           List.of(new Group("2", "version = 2"), new Group("other", "")),
-          new Threshold(20).breakdown(Map.of("2", Headcount.of(50), "other", Headcount.of(50))));
+          new Threshold(20).breakdown(Map.of("2", servers(50), "other", servers(50))));
 
   @TempDir Path folder;
 
