@@ -81,16 +81,12 @@ class PublishAgainTest {
   }
 
   @Test
-  void without_a_record_only_the_lists_of_the_last_figures_are_removed() throws IOException {
+  void without_a_record_nothing_is_removed() throws IOException {
     Files.delete(site.resolve(".published-files"));
-    write("site/figures.json", "{\"products\":[{\"id\":\"shop\"}]}");
-    Files.copy(site.resolve("what-we-collect/shop.html"), site.resolve("what-we-collect/old.html"));
 
     publish();
 
-    assertThat(files())
-        .contains("what-we-collect/old.html", "notices/shop.json")
-        .doesNotContain("what-we-collect/shop.html");
+    assertThat(files()).contains("what-we-collect/shop.html", "notices/shop.json");
   }
 
   private Path write(String name, String text) throws IOException {

@@ -1,6 +1,5 @@
 package dev.usagetelemetry.collector.page;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -12,8 +11,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The record of the lists of fields and the notices that {@link Publication} has written into a
@@ -38,9 +35,6 @@ final class OwnFiles {
 
   /** Returns the paths of the files that the last run wrote, unless they have changed since. */
   static List<String> in(Path folder) throws IOException {
-    if (Files.notExists(folder.resolve(RECORD))) {
-      return listsOfFigures(folder);
-    }
     var own = new ArrayList<String>();
     var line = LINE.matcher(new String(read(folder.resolve(RECORD)), UTF_8));
     while (line.find()) {
@@ -49,28 +43,6 @@ final class OwnFiles {
       }
     }
     return own;
-  }
-
-  /**
-   * Releases before 1.7.0 kept no record, but wrote a list for each product of their figures.json.
-   */
-  private static List<String> listsOfFigures(Path folder) throws IOException {
-    var own = new ArrayList<String>();
-    try {
-      var figures = JsonMapper.shared().readTree(read(folder.resolve("figures.json")));
-      for (var product : figures.path("products")) {
-        var id = product.path("id").asString("");
-        var list = "what-we-collect/" + id + ".html";
-        if (id.matches("[\\w.-]+")
-            && new String(read(folder.resolve(list)), ISO_8859_1)
-                .contains("<table class=\"dictionary\"")) {
-          own.add(list);
-        }
-      }
-      return own;
-    } catch (JacksonException notOurs) {
-      return List.of();
-    }
   }
 
   private static byte[] read(Path file) throws IOException {
