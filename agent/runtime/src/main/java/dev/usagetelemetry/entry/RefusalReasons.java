@@ -1,6 +1,5 @@
 package dev.usagetelemetry.entry;
 
-import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -9,12 +8,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class RefusalReasons {
 
-  private static final List<String> REASONS = new CopyOnWriteArrayList<>();
+  private static final CopyOnWriteArrayList<String> REASONS = new CopyOnWriteArrayList<>();
 
   private RefusalReasons() {}
 
   static void add(String reason) {
-    REASONS.add(reason);
+    REASONS.addIfAbsent(reason);
   }
 
   /**

@@ -54,6 +54,9 @@ final class SeveralJars {
       return false;
     } else if (!isQuestion) {
       allArguments.add(arguments);
+    } else if (branded.isTooOld()) {
+      RefusalReasons.add("the vendor's jar is too old to run behind another jar");
+      return false;
     }
     branded.agentmain(arguments);
     return true;
