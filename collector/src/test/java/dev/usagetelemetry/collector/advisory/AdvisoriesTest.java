@@ -246,6 +246,15 @@ class AdvisoriesTest {
         .hasMessageContainingAll("osv.json, line 1", "is not UTF-8");
   }
 
+  @Test
+  void a_record_in_another_encoding_beside_an_export_is_refused_too() throws IOException {
+    Files.writeString(folder.resolve("exported.json"), RECORD);
+    Files.writeString(folder.resolve("own.json"), "{\"summary\": \"f\u00fcr\"}", ISO_8859_1);
+
+    assertThatThrownBy(() -> Osv.export(folder, BUILT_IN, warnings::add))
+        .hasMessageContainingAll("own.json, line 1", "is not UTF-8");
+  }
+
   private List<Advisory> read(String json) throws IOException {
     var file = Files.writeString(folder.resolve("osv.json"), json);
     return Osv.read("tomcat", file, BUILT_IN, warnings::add).of("tomcat").orElseThrow();

@@ -263,7 +263,12 @@ final class OsvFiles {
       } while (json.nextToken() != null);
       return Optional.empty();
     } catch (JacksonException invalid) {
-      return Optional.of(DownloadedJson.fault(invalid, "too many values"));
+      var cause = DownloadedJson.fault(invalid, "too many values");
+      if (TextFile.isMalformedUtf8(invalid)) {
+        // Exports are UTF-8, so this is a user's own record, which is never just left out.
+        throw new IOException(name + cause, invalid);
+      }
+      return Optional.of(cause);
     }
   }
 

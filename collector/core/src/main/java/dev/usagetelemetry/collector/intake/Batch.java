@@ -53,7 +53,9 @@ record Batch(List<StoredMessage> messages, Reply reply) {
       return ofLogs(OtlpJson.INSTANCE, json, post, reader, held, leftOut);
     }
     var body = parse(post, unpacked, reader);
-    if (post.isAtLogsPath() && body.isEmpty()) {
+    if (body.has(OtlpJson.ROOT_KEY)) {
+      throw new RefusedRequest(400, "OTLP must be UTF-8");
+    } else if (post.isAtLogsPath() && body.isEmpty()) {
       return new Batch(List.of(), OtlpJson.INSTANCE.success(0, ""));
     }
     return new Batch(messages(open(post, body), post, reader, held, leftOut), Reply.ACCEPTED);

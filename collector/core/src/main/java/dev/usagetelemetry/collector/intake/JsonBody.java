@@ -108,7 +108,7 @@ final class JsonBody {
     var where = malformed.getLocation();
     return new RefusedRequest(
         BAD_REQUEST,
-        where == null
+        where == null || where.getLineNr() < 1
             ? "not JSON"
             : "not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr());
   }

@@ -23,6 +23,9 @@ final class OtlpJson implements OtlpEncoding {
 
   static final OtlpJson INSTANCE = new OtlpJson();
 
+  /** The key that marks a JSON object as an OTLP request. */
+  static final String ROOT_KEY = "resourceLogs";
+
   private static final String TYPE = "application/json";
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,19}");
@@ -84,7 +87,7 @@ final class OtlpJson implements OtlpEncoding {
   private static boolean findValue(JsonParser in, Field field) {
     var wanted =
         switch (field) {
-          case RESOURCE_LOGS -> "resourceLogs";
+          case RESOURCE_LOGS -> ROOT_KEY;
           case RESOURCE -> "resource";
           case SCOPE_LOGS -> "scopeLogs";
           case SCOPE -> "scope";
