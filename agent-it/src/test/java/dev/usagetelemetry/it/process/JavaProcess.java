@@ -3,6 +3,7 @@ package dev.usagetelemetry.it.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usagetelemetry.it.artifact.Built;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -157,8 +158,20 @@ public final class JavaProcess implements AutoCloseable {
   private static void destroyAll(Process process) {
     // The parent goes first, or it may replace a child, as nginx does.
     var descendants = process.descendants().toList();
+    removeAttachSocket(process.toHandle());
+    descendants.forEach(JavaProcess::removeAttachSocket);
     process.destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /**
+   * A killed JVM leaves this socket behind. A later JVM of another user that gets the same process
+   * id cannot replace it, and nothing could then attach to that JVM.
+   */
+  private static void removeAttachSocket(ProcessHandle process) {
+    if (process.isAlive()) {
+      var unused = new File("/tmp/.java_pid" + process.pid()).delete();
+    }
   }
 
   private static void forget(Thread reaper) {
