@@ -147,7 +147,7 @@ class LostKnowledgeTest {
   }
 
   private static String body(Outputs said) {
-    return said.page().substring(0, said.page().indexOf("<script type="));
+    return said.page().substring(0, said.page().indexOf("<script type=")).replace("&#39;", "'");
   }
 
   @Tag("full")

@@ -255,7 +255,7 @@ final class OtherOutputs {
         .forEach(table -> percentages(table.group(1), table.group(2), published));
     var text =
         page.substring(page.indexOf("<body>"), page.indexOf("<script"))
-            .replaceAll("<[^>]*>|--min-group 1|\\d+ (days?|weeks|with no use)", " ");
+            .replaceAll("<[^>]*>|&#\\d+;|--min-group 1|\\d+ (days?|weeks|with no use)", " ");
     NUMBER
         .matcher(text)
         .results()
