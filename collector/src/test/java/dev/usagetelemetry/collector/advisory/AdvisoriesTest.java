@@ -249,10 +249,31 @@ class AdvisoriesTest {
   @Test
   void a_record_in_another_encoding_beside_an_export_is_refused_too() throws IOException {
     Files.writeString(folder.resolve("exported.json"), RECORD);
-    Files.writeString(folder.resolve("own.json"), "{\"summary\": \"f\u00fcr\"}", ISO_8859_1);
+    var own = RECORD.replaceFirst("\\{", "{\"details\": \"f\u00fcr\", ");
+    Files.writeString(folder.resolve("own.json"), own, ISO_8859_1);
 
     assertThatThrownBy(() -> Osv.export(folder, BUILT_IN, warnings::add))
         .hasMessageContainingAll("own.json, line 1", "is not UTF-8");
+  }
+
+  @Test
+  void a_record_of_an_export_that_is_damaged_into_other_bytes_is_left_out() throws IOException {
+    Files.writeString(folder.resolve("exported.json"), RECORD);
+    Files.writeString(folder.resolve("torn.json"), "{\"id\": \"\u00ff\u00fe\u0001", ISO_8859_1);
+
+    Osv.export(folder, BUILT_IN, warnings::add);
+
+    assertThat(warnings)
+        .anySatisfy(warning -> assertThat(warning).contains("left out", "torn.json"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void a_file_with_only_a_byte_order_mark_is_empty(String encoding) throws IOException {
+    var file = Files.write(folder.resolve("osv.json"), "\ufeff".getBytes(encoding));
+
+    assertThatThrownBy(() -> Osv.read("tomcat", file, BUILT_IN, warnings::add))
+        .hasMessageContaining("osv.json is empty");
   }
 
   private List<Advisory> read(String json) throws IOException {

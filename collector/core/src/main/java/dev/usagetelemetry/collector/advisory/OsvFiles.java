@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.advisory;
 
 import dev.usagetelemetry.collector.release.AsOf;
-import dev.usagetelemetry.collector.schema.DownloadedJson;
 import dev.usagetelemetry.collector.schema.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,39 +21,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Reads the OSV records in a file, a zip or a folder tree. A file may hold one record, several
- * records in sequence or in an array, or a response of OSV's API. A broken file fails the whole
- * read, unless it looks like a single record of a database export.
- */
+/** Finds the files of one source of OSV records, which is a file, a zip or a folder tree. */
 final class OsvFiles {
-
-  static final int MAX_RECORDS = 100_000;
-
-  /** The limit for the JSON tokens in one file. As a tree, that many take up to 200 MB. */
-  private static final int MAX_TOKENS = 3_000_000;
 
   private static final Pattern ABOUT_A_REPOSITORY =
       Pattern.compile(
           "(?i)(^|[/\\\\])(readme|licen[cs]e|notice|contributing|security|codeowners)(\\.(md|txt|rst|adoc))?$");
 
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder(
-              DownloadedJson.factory(
-                  StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()))
-          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
-
-  private static final Pattern LIST =
-      Pattern.compile("\\s*+(\\[|\\{\\s*+\"(vulns|next_page_token)\")");
   private static final Pattern HIDDEN = Pattern.compile("(^|/)\\.[^./]");
 
   /**
@@ -87,13 +61,9 @@ final class OsvFiles {
   }
 
   private final Advisories.Source source;
-  private final Predicate<OsvPackage> isWanted;
+  private final OsvJson json;
   private final Instant now;
   private final List<LocalDate> downloads = new ArrayList<>();
-  private final List<OsvRecord> records = new ArrayList<>();
-  private final List<ApiPage> pages = new ArrayList<>();
-  private final List<String> skipped = new ArrayList<>();
-  private final List<String> broken = new ArrayList<>();
   private final Set<Path> folders = new HashSet<>();
   private final List<String> unread = new ArrayList<>();
   private boolean hasOtherFiles;
@@ -102,7 +72,7 @@ final class OsvFiles {
   private OsvFiles(Advisories.Source source, Predicate<OsvPackage> isWanted, Instant now) {
     this.now = now;
     this.source = source;
-    this.isWanted = isWanted;
+    this.json = new OsvJson(isWanted);
   }
 
   /**
@@ -125,11 +95,11 @@ final class OsvFiles {
     files.reportLosses(source.path(), warnings);
     return new Contents(
         source,
-        files.records,
-        files.pages,
+        files.json.records(),
+        files.json.pages(),
         files.written,
         files.downloads,
-        files.broken.isEmpty() && files.unread.isEmpty());
+        files.json.isWhole() && files.unread.isEmpty());
   }
 
   /**
@@ -145,23 +115,7 @@ final class OsvFiles {
   }
 
   private void reportLosses(Path path, Consumer<String> warnings) throws IOException {
-    // A broken file is an error if no record was read at all, or if the source has API responses,
-    // where one file may hold all records of a package.
-    if (!broken.isEmpty() && (records.isEmpty() || !pages.isEmpty())) {
-      throw new IOException(broken.get(0));
-    } else if (records.isEmpty() && (hasOtherFiles || !skipped.isEmpty())) {
-      throw new IOException(path + " has no advisory in OSV's format, which is JSON");
-    }
-    if (!broken.isEmpty()) {
-      warnings.accept(
-          "These records are left out, so no version counts as unaffected: "
-              + ShortList.of(broken));
-    }
-    if (!skipped.isEmpty()) {
-      warnings.accept(
-          "%s has JSON that is no OSV record, in %d places, first in %s"
-              .formatted(path, skipped.size(), skipped.get(0)));
-    }
+    json.reportLosses(path, hasOtherFiles, warnings);
     if (!unread.isEmpty()) {
       warnings.accept(
           "%s has YAML or archives, which are not read, such as %s. No version counts as unaffected until they are converted or removed"
@@ -208,27 +162,29 @@ final class OsvFiles {
   }
 
   private void file(Path file, boolean isOfAnExport) throws IOException {
-    var recordsBefore = records.size();
-    var pagesBefore = pages.size();
+    var recordsBefore = json.records().size();
+    var pagesBefore = json.pages().size();
     if (OsvZip.matches(file)) {
       OsvZip.read(
           file,
           name -> !HIDDEN.matcher(name).find() && takes(name),
-          (name, bytes) -> json(name, bytes, true));
-      var own = records.subList(recordsBefore, records.size());
+          (name, bytes) -> json.read(name, bytes, true));
+      var own = json.records().subList(recordsBefore, json.records().size());
       if (!own.isEmpty()) {
         noteWritten(file);
         downloads.add(
-            newest(own, now).filter(day -> pages.size() == pagesBefore).orElse(AsOf.written(file)));
+            newest(own, now)
+                .filter(day -> json.pages().size() == pagesBefore)
+                .orElse(AsOf.written(file)));
       }
     } else if (endsWith(file.toString(), ".gz", ".tgz")) {
       throw new IOException(file + " is an archive, but no zip: unpack it first");
     } else if (endsWith(file.toString(), ".yaml", ".yml")) {
       throw new IOException(file + " is YAML: convert it to JSON");
     } else {
-      json(file.toString(), TextFile.bytes(file), isOfAnExport);
+      json.read(file.toString(), TextFile.bytes(file), isOfAnExport);
       noteWritten(file);
-      if (pages.size() > pagesBefore) {
+      if (json.pages().size() > pagesBefore) {
         downloads.add(AsOf.written(file));
       }
     }
@@ -237,74 +193,5 @@ final class OsvFiles {
   private void noteWritten(Path file) throws IOException {
     var day = AsOf.written(file);
     written = written == null || day.isAfter(written) ? day : written;
-  }
-
-  private void json(String name, byte[] bytes, boolean isOfAnExport) throws IOException {
-    var before = records.size();
-    var fault = parse(name, bytes).map(cause -> name + cause).orElse(null);
-    if (fault == null) {
-      return;
-    } else if (!isOfAnExport
-        || records.size() > before
-        || LIST.matcher(TextFile.decodeLeniently(bytes)).lookingAt()) {
-      throw new IOException(fault);
-    }
-    broken.add(fault);
-  }
-
-  /** Adds the records of a file. Returns any error as a phrase to append to the file's name. */
-  private Optional<String> parse(String name, byte[] bytes) throws IOException {
-    try (var json = MAPPER.createParser(bytes)) {
-      if (json.nextToken() == null) {
-        return Optional.of(" is empty: download it again");
-      }
-      do {
-        value(json, name);
-      } while (json.nextToken() != null);
-      return Optional.empty();
-    } catch (JacksonException invalid) {
-      var cause = DownloadedJson.fault(invalid, "too many values");
-      if (TextFile.isMalformedUtf8(invalid)) {
-        // Exports are UTF-8, so this is a user's own record, which is never just left out.
-        throw new IOException(name + cause, invalid);
-      }
-      return Optional.of(cause);
-    }
-  }
-
-  private void value(JsonParser json, String name) throws IOException {
-    if (json.isExpectedStartArrayToken()) {
-      while (json.nextToken() != JsonToken.END_ARRAY) {
-        add(MAPPER.readTree(json), name);
-      }
-      return;
-    }
-    var value = MAPPER.readTree(json);
-    var isLast = value.path("next_page_token").stringValue("").isEmpty();
-    if (value.has("vulns") || !isLast) {
-      var first = records.size();
-      for (var each : value.path("vulns")) {
-        add(each, name);
-      }
-      requireRoom(name);
-      pages.add(ApiPage.of(name, records.subList(first, records.size()), isLast));
-    } else if (!value.isObject() || !value.isEmpty()) {
-      add(value, name);
-    }
-  }
-
-  private void add(JsonNode json, String name) throws IOException {
-    requireRoom(name);
-    if (OsvRecord.matches(json)) {
-      records.add(OsvRecord.of(json, isWanted));
-    } else {
-      skipped.add(name);
-    }
-  }
-
-  private void requireRoom(String name) throws IOException {
-    if (records.size() + skipped.size() + pages.size() >= MAX_RECORDS) {
-      throw new IOException("%s makes it more than 100,000 records".formatted(name));
-    }
   }
 }

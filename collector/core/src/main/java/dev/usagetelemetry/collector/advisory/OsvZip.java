@@ -66,7 +66,7 @@ final class OsvZip {
   }
 
   private static void requireWithinLimits(Path file, ZipFile zip) throws IOException {
-    if (zip.size() > OsvFiles.MAX_RECORDS) {
+    if (zip.size() > OsvJson.MAX_RECORDS) {
       throw new IOException(file + " has more than 100,000 files");
     } else if (zip.stream()
         .anyMatch(
