@@ -41,7 +41,7 @@
   // A week or a month is in the period if any of its days is.
   function inPeriod(chart) {
     if (!period.value || !isOverTime(chart)) { return chart; }
-    var days = period.value - 1 + (chart.id === 'installations.weeks' ? 6 : 0);
+    var days = period.value - 1 + (chart.roles.includes('WEEK') ? 6 : 0);
     var first = new Date(Date.parse(product.day) - days * 864e5).toISOString();
     return Object.assign({}, chart, { rows: chart.rows.filter(function (row) { return row[0] >= first.slice(0, row[0].length); }) });
   }

@@ -1,7 +1,10 @@
 package dev.usagetelemetry.collector.it;
 
 import static dev.usagetelemetry.collector.export.SyntheticFigures.bar;
+import static dev.usagetelemetry.collector.export.SyntheticFigures.bars;
 import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
+import static dev.usagetelemetry.collector.export.SyntheticFigures.inInstallations;
+import static dev.usagetelemetry.collector.export.SyntheticFigures.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
@@ -10,8 +13,12 @@ import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.Knowledge;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Column;
+import dev.usagetelemetry.collector.figures.chart.Column.Role;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Topic;
+import dev.usagetelemetry.collector.figures.chart.Unit;
 import dev.usagetelemetry.collector.figures.installations.Counted;
 import dev.usagetelemetry.collector.figures.use.UseCharts;
 import dev.usagetelemetry.collector.page.Page;
@@ -45,7 +52,6 @@ class PageIT {
   private static final Pattern CELL = Pattern.compile("<t[dh]>(.*?)</t[dh]>", Pattern.DOTALL);
 
   private static final LocalDate DAY = LocalDate.of(2026, 11, 27);
-  private static final List<String> COLUMNS = List.of("value", "nodes", "percent");
 
   /** Follows each link without leaving the page, and writes down where it leads. */
   private static final String FOLLOW =
@@ -193,19 +199,12 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   @Test
   void a_chart_can_be_saved_as_a_table_without_formulas_and_as_a_picture() throws Exception {
-    var rows = List.of(bar("=1+1", 60, 100), bar("a, \"b\"", 20, 100), bar("3.10", 20, 100));
-    var chart =
-        new Chart(
-            "version",
-            "Versions",
-            "",
-            Kind.BARS,
-            COLUMNS,
-            rows,
-            List.of(figure(25), figure(20), figure(20)),
-            List.of(),
-            List.of(),
-            Chart.Hints.NONE);
+    var rows =
+        List.of(
+            inInstallations(bar("=1+1", 60, 100), 25),
+            inInstallations(bar("a, \"b\"", 20, 100), 20),
+            inInstallations(bar("3.10", 20, 100), 20));
+    var chart = bars("version", Role.VERSION, rows);
 
     var dom = dom(product("Kafka", List.of(), List.of(), chart), FOLLOW);
 
@@ -219,21 +218,10 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   @Test
   void a_version_has_one_color_and_one_place_in_all_charts() throws Exception {
-    var bars =
-        new Chart(
-            "version",
-            "Versions",
-            "",
-            Kind.BARS,
-            COLUMNS,
-            List.of(bar("2.0", 20, 50), bar("1.0", 30, 50)));
+    var bars = bars("version", Role.VERSION, List.of(bar("2.0", 20, 50), bar("1.0", 30, 50)));
     var stack =
-        new Chart(
-            "versions",
-            "Over time",
-            "",
-            Kind.STACK,
-            List.of("day", "1.0", "2.0"),
+        versions(
+            List.of("1.0", "2.0"),
             List.of(Row.named("2026-11-27").with(figure(30)).with(figure(20))));
     var product =
         new ProductFigures(
@@ -268,8 +256,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         List.of(
             Row.named("2026-11-26").with(figure(40)).with(figure(21)).with(null),
             Row.named("2026-11-27").with(figure(40)).with(null).with(null));
-    var chart =
-        new Chart("versions", "", "", Kind.STACK, List.of("day", "1.0", "2.0", "3.0"), rows);
+    var chart = versions(List.of("1.0", "2.0", "3.0"), rows);
 
     assertThat(drawn(chart, "option.series.map(line => [line.name, line.data, !!line.stack])"))
         .isEqualTo("[[\"1.0\",[40,40],false],[\"2.0\",[21,null],false]]");
@@ -278,7 +265,9 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   @Test
   void an_axis_of_percent_ends_at_100() throws Exception {
     var rows = List.of(Row.named("1").with(figure(97)));
-    var chart = new Chart("versions.spread", "", "", Kind.CURVE, List.of("days", "1.0"), rows);
+    var chart =
+        new Chart("any", "", "", Kind.CURVE, Topic.OVER_TIME, Unit.PERCENT_OF_NODES)
+            .with(Column.after(new Column("days", Role.NAME), Role.VERSION, List.of("1.0")), rows);
 
     assertThat(drawn(chart, "[...element.querySelectorAll('text')].map(text => text.textContent)"))
         .contains("\"100%\"")
@@ -288,13 +277,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   @Test
   void uses_a_day_are_called_estimated_beside_their_bar() throws Exception {
     var rows = List.of(bar("Mail", 30, 60).with(figure(500)).with(null));
-    var columns = List.of("feature", "nodes", "percent", "uses a day", "at most");
 
-    assertThat(
-            drawn(
-                new Chart(Chart.FEATURES, "", "", Kind.SHARES, columns, rows),
-                "element.textContent"))
-        .contains("estimated 500 a day");
+    assertThat(drawn(features(rows), "element.textContent")).contains("estimated 500 a day");
   }
 
   @Test
@@ -303,8 +287,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         List.of(
             bar("Weekly", 30, 60).with(figure(0)).with(null),
             bar("Unused", 0, 60).with(figure(0)).with(null));
-    var columns = List.of("feature", "nodes", "percent", "uses a day", "at most");
-    var chart = new Chart(Chart.FEATURES, "", "", Kind.SHARES, columns, rows);
+    var chart = features(rows);
 
     assertThat(drawn(chart, "[...element.querySelectorAll('text')].map(text => text.textContent)"))
         .contains("\"50%\"")
@@ -314,6 +297,11 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
                 chart,
                 "[...document.querySelectorAll('[data-table] td:nth-child(4)')].map(cell => cell.textContent)"))
         .isEqualTo("[\"\",\"0\"]");
+  }
+
+  private static Chart features(List<Row> rows) {
+    return new Chart(Chart.FEATURES, "", "", Kind.SHARES, Topic.FEATURES, Unit.NODES)
+        .with(Column.ofShares("feature", Unit.NODES, Column.USES_A_DAY), rows);
   }
 
   /** Draws a chart, and returns the JSON of an expression about its element or its option. */
@@ -336,7 +324,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
   @Test
   void a_word_without_a_space_cannot_widen_the_page() throws Exception {
     var word = "word".repeat(50);
-    var chart = new Chart("a", word, word, Kind.BARS, COLUMNS, List.of(bar(word, 30, 30)));
+    var chart = bars(word, Role.NAME, List.of(bar(word, 30, 30)));
     var headline = new Headline("installations", figure(30), word, word);
     assertThat(dom(product(word, List.of(headline), List.of(word), chart), MEASURE))
         .containsPattern("<title>(\\d+) in \\1</title>");

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.page;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.suppression.Threshold;
@@ -52,6 +53,13 @@ public final class Page {
     }
   }
 
+  /** Gives the page's script those properties of a chart that figures.json lacks. */
+  @JsonIgnoreProperties
+  private interface WholeChart {}
+
+  private static final JsonMapper FOR_SCRIPT =
+      JsonMapper.builder().addMixIn(Chart.class, WholeChart.class).build();
+
   private Page() {}
 
   /**
@@ -103,7 +111,7 @@ public final class Page {
             ServicesView.of(figures),
             AllProducts.of(figures),
             sections,
-            Html.inScript(JsonMapper.shared().writeValueAsString(withoutServices(figures))),
+            Html.inScript(FOR_SCRIPT.writeValueAsString(withoutServices(figures))),
             SCRIPTS.stream().map(Html::resource).toList()));
   }
 }

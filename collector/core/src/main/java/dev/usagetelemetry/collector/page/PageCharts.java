@@ -3,6 +3,8 @@ package dev.usagetelemetry.collector.page;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
+import dev.usagetelemetry.collector.figures.chart.Column;
+import dev.usagetelemetry.collector.figures.chart.Column.Role;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.use.Tally;
 import dev.usagetelemetry.collector.figures.use.TallyCharts;
@@ -34,7 +36,7 @@ final class PageCharts {
     for (var chart : product.charts()) {
       var overTime = tallyOverTime(chart, product);
       if (chart.id().equals(Chart.FEATURES)) {
-        Optional.of(features(chart, product)).filter(PageCharts::hasRows).ifPresent(charts::add);
+        features(chart, product).ifPresent(charts::add);
       } else if (overTime.isPresent()) {
         product
             .chart(overTime.get().chart())
@@ -58,24 +60,14 @@ final class PageCharts {
         .findFirst();
   }
 
-  private static boolean hasRows(Chart chart) {
-    return !chart.rows().isEmpty();
-  }
-
   private static boolean isToken(String field, ProductFigures product) {
     return product.tallies().stream().anyMatch(tally -> field.startsWith(tally.field() + "."));
   }
 
-  private static Chart features(Chart all, ProductFigures product) {
-    var named = all.table();
-    var rows = new ArrayList<Row>();
-    for (var at = 0; at < named.size(); at++) {
-      if (!isToken(all.rows().get(at).name(), product)) {
-        rows.add(named.get(at));
-      }
-    }
-    rows.sort(TallyCharts.BY_USE);
-    return new Chart(all.id(), all.title(), all.words(), all.kind(), all.columns(), rows);
+  private static Optional<Chart> features(Chart all, ProductFigures product) {
+    var rows = all.rows().stream().filter(row -> !isToken(row.name(), product));
+    var named = rows.map(row -> row.renamed(row.bar().label())).sorted(TallyCharts.BY_USE).toList();
+    return named.isEmpty() ? Optional.empty() : Optional.of(all.with(all.columns(), named));
   }
 
   /**
@@ -83,19 +75,19 @@ final class PageCharts {
    * chart {@code shares}.
    */
   private static Chart lines(Chart all, Chart shares) {
-    var known = all.columns();
+    var known = all.headings();
     var tokens = shares.rows().stream().map(Row::name).filter(known::contains).toList();
-    var columns = new ArrayList<>(known.subList(0, 1));
-    columns.addAll(tokens.subList(0, Math.min(MAX_LINES, tokens.size())));
+    var drawn = tokens.subList(0, Math.min(MAX_LINES, tokens.size()));
     var rows = new ArrayList<Row>();
     for (var day : all.rows()) {
       var row = Row.named(day.name());
-      for (var token : columns.subList(1, columns.size())) {
+      for (var token : drawn) {
         row = row.with(day.figure(known.indexOf(token)));
       }
       rows.add(row);
     }
     var words = tokens.size() > MAX_LINES ? all.words() + " Only the most used." : all.words();
-    return new Chart(all.id(), all.title(), words, all.kind(), columns, rows);
+    return all.describedAs(words, all.unit())
+        .with(Column.after(Column.DAY, Role.VALUE, drawn), rows);
   }
 }

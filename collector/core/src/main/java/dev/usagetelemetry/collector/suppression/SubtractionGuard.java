@@ -35,7 +35,12 @@ public final class SubtractionGuard {
    * @param isApproximate whether clusters whose nodes differ have made these numbers approximate
    */
   public record Guarded(
-      Division division, List<@Nullable Proportion> installations, boolean isApproximate) {}
+      Division division, List<@Nullable Proportion> installations, boolean isApproximate) {
+
+    public @Nullable Proportion installationsAt(int group) {
+      return installations.isEmpty() ? null : installations.get(group);
+    }
+  }
 
   private final List<Division> divisions;
   private final Overlaps overlaps;

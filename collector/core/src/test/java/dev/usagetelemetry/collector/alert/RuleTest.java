@@ -8,7 +8,11 @@ import dev.usagetelemetry.collector.export.SyntheticFigures;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Column;
+import dev.usagetelemetry.collector.figures.chart.Column.Role;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Topic;
+import dev.usagetelemetry.collector.figures.chart.Unit;
 import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +67,7 @@ class RuleTest {
         List.of(
             Row.named("2026-12-15").with(figure(500)).with(figure(500)),
             Row.named("2026-12-22").with(null).with(figure(nodesOn440)));
-    return new Chart("versions", "", "", Kind.STACK, List.of("day", "4.3.1", "4.4.0"), rows);
+    return SyntheticFigures.versions(List.of("4.3.1", "4.4.0"), rows);
   }
 
   @Test
@@ -82,15 +86,12 @@ class RuleTest {
 
   private static Chart chart(String id, String series, long before, @Nullable Long now) {
     var last = MADE.minusDays(1);
-    return new Chart(
-        id,
-        "",
-        "",
-        Kind.LINE,
-        List.of("day", series),
-        List.of(
-            Row.named(last.minusDays(7).toString()).with(figure(before)),
-            Row.named(last.toString()).with(now == null ? null : figure(now))));
+    return new Chart(id, "", "", Kind.LINE, Topic.OVER_TIME, Unit.NODES)
+        .with(
+            Column.after(Column.DAY, Role.COUNT, List.of(series)),
+            List.of(
+                Row.named(last.minusDays(7).toString()).with(figure(before)),
+                Row.named(last.toString()).with(now == null ? null : figure(now))));
   }
 
   private static Figures figures(LocalDate day, Chart chart) {
@@ -103,7 +104,7 @@ class RuleTest {
         List.of(
             Row.named("2026-12-15").with(figure(500)).with(null),
             Row.named("2026-12-22").with(null).with(figure(503)));
-    var chart = new Chart("versions", "", "", Kind.STACK, List.of("day", "4.3.1", "other"), rows);
+    var chart = SyntheticFigures.versions(List.of("4.3.1", "other"), rows);
 
     assertThat(Rule.of("version").met(figures(MADE.minusDays(1), chart))).isEmpty();
   }

@@ -4,7 +4,7 @@ import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.figures.chart.Chart;
-import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
+import dev.usagetelemetry.collector.figures.chart.Column.Role;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,12 +15,8 @@ class FigureMetricsTest {
   @Test
   void has_the_last_numbers_of_each_chart() {
     var versions =
-        new Chart(
-            "versions",
-            "",
-            "",
-            Kind.STACK,
-            List.of("day", "4.4.0", "4.3.1"),
+        SyntheticFigures.versions(
+            List.of("4.4.0", "4.3.1"),
             List.of(
                 Row.named("2026-12-21").with(figure(30)).with(figure(70)),
                 Row.named("2026-12-22").with(figure(90)).with(null)));
@@ -39,25 +35,15 @@ class FigureMetricsTest {
     var rows =
         List.of(Row.named("2026-12-21").with(figure(30)), Row.named("2026-12-22").with(null));
 
-    assertThat(text(new Chart("versions", "", "", Kind.STACK, List.of("day", "4.4.0"), rows)))
+    assertThat(text(SyntheticFigures.versions(List.of("4.4.0"), rows)))
         .doesNotContain("usage_telemetry_trend{")
         .contains("day=\"2026-12-21\"} 30\n");
   }
 
   @Test
   void a_value_stays_text_whatever_is_in_it() {
-    var words =
-        new Chart(
-            "mode",
-            "",
-            "",
-            Kind.BARS,
-            List.of("value", "nodes", "percent"),
-            List.of(SyntheticFigures.bar("a\"} 1\nb\\", 90, 90)),
-            List.of(figure(40)),
-            List.of(),
-            List.of(),
-            Chart.Hints.NONE);
+    var bar = SyntheticFigures.inInstallations(SyntheticFigures.bar("a\"} 1\nb\\", 90, 90), 40);
+    var words = SyntheticFigures.bars("mode", Role.NAME, List.of(bar));
     assertThat(text(words))
         .contains(
             "usage_telemetry_group_nodes{product=\"kafka\",field=\"mode\",value=\"a\\\"} 1\\nb\\\\\"} 90\n")

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.HandTurnedClock;
 import dev.usagetelemetry.collector.export.SyntheticFigures;
 import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.page.CurrentPage;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
@@ -23,8 +22,7 @@ class ScrapesTest {
 
   private Figures make() {
     var day = LocalDate.of(2026, 11, 27);
-    return SyntheticFigures.of(
-        day, day, ++made, new Chart("a", "", "", Chart.Kind.LINE, List.of(), List.of()));
+    return SyntheticFigures.of(day, day, ++made, SyntheticFigures.versions(List.of(), List.of()));
   }
 
   @Test

@@ -33,7 +33,7 @@ class TrendChartsTest {
           """);
       var days = DaysInMemory.of(kafka, messages, DaySpan.day(LocalDate.of(2026, 11, 27)));
       var versions = new VersionCounts(Reporters.of(kafka, days, Policies.of(new Threshold(1))));
-      assertThat(new VersionCharts(versions, days.end(), new Threshold(1)).overTime().columns())
+      assertThat(new VersionCharts(versions, days.end(), new Threshold(1)).overTime().headings())
           .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
     }
   }

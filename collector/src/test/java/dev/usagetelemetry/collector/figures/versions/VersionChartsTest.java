@@ -13,6 +13,7 @@ import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.exposure.SupportHeadlines;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.suppression.SubtractionGuard;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,8 @@ class VersionChartsTest {
       var reporters = Reporters.of(kafka, days, policy);
       var versions = new VersionCounts(reporters);
       var stacks = new Stacks(reporters, BUILT_IN, reporters.active().nodes());
-      now = new VersionCharts(versions, DAY, policy.threshold()).now("");
+      var bars = new SubtractionGuard.Guarded(versions.division(), List.of(), false);
+      now = new VersionCharts(versions, DAY, policy.threshold()).now(bars, version -> "");
       spread = new VersionCharts(versions, DAY, policy.threshold()).spread().orElseThrow();
       headlines = new ArrayList<>(new VersionHeadlines(versions, stacks, reporters).headlines());
       new SupportHeadlines(stacks, reporters).own().ifPresent(headlines::add);
@@ -95,7 +97,7 @@ class VersionChartsTest {
   @Test
   void a_release_spreads_from_its_first_day() {
 
-    assertThat(spread.columns()).startsWith("days since release", "4.4.0", "4.3.1");
+    assertThat(spread.headings()).startsWith("days since release", "4.4.0", "4.3.1");
     assertThat(spread.rows().get(0).values()).startsWith(0, 10.0);
     assertThat(spread.rows().get(1).values()).startsWith(1, 20.0);
   }

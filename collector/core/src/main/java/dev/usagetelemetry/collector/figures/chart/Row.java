@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.chart;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Proportion;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -18,18 +19,29 @@ import org.jspecify.annotations.Nullable;
 public final class Row {
 
   private final List<@Nullable Object> cells;
+  private final @Nullable Bar bar;
 
-  private Row(List<@Nullable Object> cells) {
+  /**
+   * What the page knows of a row beyond its cells.
+   *
+   * @param label the row's name as the page shows it
+   * @param installations the installations that have a node in the row; null if they are hidden
+   * @param support a remark if the row is a version whose support has ended or ends soon
+   */
+  public record Bar(String label, @Nullable Proportion installations, String support) {}
+
+  private Row(List<@Nullable Object> cells, @Nullable Bar bar) {
     this.cells = Collections.unmodifiableList(cells);
+    this.bar = bar;
   }
 
   public static Row named(String name) {
-    return new Row(List.of()).append(name);
+    return new Row(List.of(), null).append(name);
   }
 
   /** Starts a row whose first cell is a number of days, such as the days since a release. */
   public static Row ofDays(Duration duration) {
-    return new Row(List.of()).append(Math.toIntExact(duration.toDays()));
+    return new Row(List.of(), null).append(Math.toIntExact(duration.toDays()));
   }
 
   /** Returns this row with a figure appended, which is null if hidden or unknown. */
@@ -45,29 +57,43 @@ public final class Row {
     return append(date == null ? null : date.toString());
   }
 
+  public Row describedAs(Bar more) {
+    return new Row(cells, more);
+  }
+
+  public Row labeled(String label) {
+    return describedAs(new Bar(label, null, ""));
+  }
+
+  public Bar bar() {
+    return bar == null ? new Bar(name(), null, "") : bar;
+  }
+
   public Row renamed(String name) {
-    var renamed = new ArrayList<@Nullable Object>(cells);
-    renamed.set(0, name);
-    return new Row(renamed);
+    return replaced(0, name).labeled(name);
+  }
+
+  Row withPercent(Figure percent) {
+    return replaced(2, percent);
+  }
+
+  private Row replaced(int column, Object cell) {
+    var changed = new ArrayList<@Nullable Object>(cells);
+    changed.set(column, cell);
+    return new Row(changed, bar);
   }
 
   /** Returns a copy with only the name and the texts. */
   Row withoutFigures() {
     var texts = new ArrayList<@Nullable Object>(cells);
     texts.replaceAll(cell -> cell instanceof Figure ? null : cell);
-    return new Row(texts);
-  }
-
-  Row withPercent(Figure percent) {
-    var changed = new ArrayList<@Nullable Object>(cells);
-    changed.set(2, percent);
-    return new Row(changed);
+    return new Row(texts, bar);
   }
 
   private Row append(@Nullable Object cell) {
     var longer = new ArrayList<@Nullable Object>(cells);
     longer.add(cell);
-    return new Row(longer);
+    return new Row(longer, bar);
   }
 
   public String name() {
@@ -108,7 +134,7 @@ public final class Row {
     for (var day : days) {
       var cells = new ArrayList<@Nullable Object>(List.of(day.toString()));
       series.forEach(each -> cells.add(lines.getOrDefault(each, Map.of()).get(day)));
-      rows.add(new Row(cells));
+      rows.add(new Row(cells, null));
     }
     return rows;
   }

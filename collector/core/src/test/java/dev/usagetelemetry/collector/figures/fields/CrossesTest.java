@@ -46,7 +46,7 @@ class CrossesTest {
         .satisfies(
             chart -> {
               assertThat(chart.title()).isEqualTo("Flag by version");
-              assertThat(chart.columns()).containsExactly("Flag", "2", "other");
+              assertThat(chart.headings()).containsExactly("Flag", "2", "other");
               assertThat(chart.rows())
                   .map(Row::values)
                   .containsExactly(Arrays.asList("yes", 40L, null), Arrays.asList("no", null, 40L));
