@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,18 +85,22 @@ public final class LedgerFiles {
    * Passes on all lines of all files, the oldest first. It opens the files beforehand, so that a
    * server may rotate them meanwhile. If that fails, it retries for about 0.2 seconds.
    *
-   * @param each returns false to skip the rest of the line's file
+   * @param each gets a line and its name, such as "line 3", or "line 3 of ledger.1" if the ledger
+   *     has several files. It returns false to skip the rest of the line's file.
    * @throws UnusableFile if a file is not regular or unreadable
    */
-  public void read(Predicate<LedgerLine> each) throws IOException {
+  public void read(BiPredicate<LedgerLine, String> each) throws IOException {
     for (var tries = 1; ; tries++) {
       var streams = new ArrayList<InputStream>();
       try {
-        for (var one : oldestFirst()) {
+        var files = oldestFirst();
+        for (var one : files) {
           streams.add(StreamedFile.open(one.toFile()));
         }
-        for (var stream : streams) {
-          LedgerLine.read(stream, each);
+        for (var i = 0; i < files.size(); i++) {
+          var ofFile = files.size() == 1 ? "" : " of " + files.get(i).getFileName();
+          LedgerLine.read(
+              streams.get(i), line -> each.test(line, "line " + line.position() + ofFile));
         }
         return;
       } catch (UnusableFile | FileNotFoundException maybeRotated) {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /**
  * A line of a ledger file, as it was read.
  *
+ * @param position the number of the line in its file, from 1
  * @param number the number of the entry, from 1; 0 for any other line
  * @param previousHash the hash of the previous line, as the entry states it; empty for any other
  *     line
@@ -20,17 +21,23 @@ import java.util.regex.Pattern;
  * @param isClosed whether it has a line end, which only the last line of a file may lack
  */
 public record LedgerLine(
-    Kind kind, long number, String previousHash, String hash, String text, boolean isClosed) {
+    long position,
+    Kind kind,
+    long number,
+    String previousHash,
+    String hash,
+    String text,
+    boolean isClosed) {
 
   public enum Kind {
     ENTRY(""),
-    /** Only the start of an entry, because the machine lost power or the disk was full. */
-    CUT_SHORT("was cut short while it was written"),
+    /** Only the start of an entry, as a power loss or a full disk leaves it. */
+    CUT_SHORT("is not a complete entry"),
     /** A line that looks like an entry but is not valid UTF-8, which the agent never writes. */
     NOT_TEXT("is not UTF-8 text"),
     EMPTY("is empty"),
-    WINDOWS_LINE_END("has a Windows line end (CR LF), from an editor or a copy in text mode"),
-    BYTE_ORDER_MARK("begins with a byte order mark, which an editor has added"),
+    WINDOWS_LINE_END("has a Windows line end (CR LF)"),
+    BYTE_ORDER_MARK("begins with a byte order mark"),
     TOO_LONG("is longer than 2 MiB"),
     /** A line that is neither an entry nor the start of an entry, so somebody else wrote it. */
     FOREIGN("is not a line of a ledger");
@@ -65,6 +72,7 @@ public record LedgerLine(
   public static void read(InputStream in, Predicate<LedgerLine> each) throws IOException {
     var line = new ByteArrayOutputStream();
     var buffer = new byte[8192];
+    var position = 1L;
     for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
       var begin = 0;
       for (var i = 0; i <= length; i++) {
@@ -72,7 +80,7 @@ public record LedgerLine(
           line.write(buffer, begin, Math.min(i - begin, MAX_BYTES - line.size()));
           begin = i + 1;
           if (i < length) {
-            if (!each.test(of(line.toByteArray(), true))) {
+            if (!each.test(of(position++, line.toByteArray(), true))) {
               return;
             }
             line.reset();
@@ -81,23 +89,24 @@ public record LedgerLine(
       }
     }
     if (line.size() > 0) {
-      var unused = each.test(of(line.toByteArray(), false));
+      var unused = each.test(of(position, line.toByteArray(), false));
     }
   }
 
-  private static LedgerLine of(byte[] bytes, boolean isClosed) {
+  private static LedgerLine of(long position, byte[] bytes, boolean isClosed) {
     if (bytes.length == 0 || bytes.length == MAX_BYTES) {
       return new LedgerLine(
-          bytes.length == 0 ? Kind.EMPTY : Kind.TOO_LONG, 0, "", "", "", isClosed);
+          position, bytes.length == 0 ? Kind.EMPTY : Kind.TOO_LONG, 0, "", "", "", isClosed);
     }
     var text = new String(bytes, UTF_8);
     var entry = ENTRY.matcher(text);
     if (!entry.matches()) {
       var kind = kindOfOther(text);
       var hash = kind == Kind.CUT_SHORT ? Entry.hash(bytes) : "";
-      return new LedgerLine(kind, 0, "", hash, text, isClosed);
+      return new LedgerLine(position, kind, 0, "", hash, text, isClosed);
     }
     return new LedgerLine(
+        position,
         Arrays.equals(bytes, text.getBytes(UTF_8)) ? Kind.ENTRY : Kind.NOT_TEXT,
         Long.parseLong(entry.group(1)),
         entry.group(2),

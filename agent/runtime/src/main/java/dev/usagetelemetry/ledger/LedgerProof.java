@@ -1,8 +1,10 @@
 package dev.usagetelemetry.ledger;
 
 import dev.usagetelemetry.ledger.LedgerLine.Kind;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Checks, line by line, that a ledger's entries follow each other and that each has the hash of the
@@ -10,13 +12,27 @@ import java.util.List;
  */
 public final class LedgerProof {
 
+  /**
+   * What is wrong with one line.
+   *
+   * @param line the line's name, such as "line 3"
+   * @param words the rest of the sentence
+   */
+  public record Fault(String line, String words) {
+    @Override
+    public String toString() {
+      return line + " " + words;
+    }
+  }
+
   private final boolean mayHaveLostOlder;
-  private final List<Long> cutShort = new ArrayList<>();
+  private final Map<Long, String> cutShort = new LinkedHashMap<>();
   private long lines;
   private long first;
   private long number;
   private String last = Entry.NO_PREVIOUS_HASH;
-  private String problem = "";
+  private String nameOfLast = "";
+  private boolean followsFault;
 
   /**
    * Begins a check.
@@ -27,22 +43,23 @@ public final class LedgerProof {
     this.mayHaveLostOlder = mayHaveLostOlder;
   }
 
-  /** Checks the next line, and returns what it shows to be wrong; empty if nothing. */
-  public String follow(LedgerLine line) {
+  /** Checks the next line, and returns the fault that it shows in itself or in the line before. */
+  public Optional<Fault> follow(LedgerLine line, String name) {
     lines++;
-    var found = "";
+    Optional<Fault> found = Optional.empty();
     if (line.kind() == Kind.ENTRY) {
-      found = first == 0 ? begin(line) : continueWith(line);
+      found = checkEntry(line, name);
+      first = first == 0 ? line.number() : first;
       number = line.number();
-      last = line.hash();
     } else if (line.kind() == Kind.CUT_SHORT && mayBeInterrupted(line)) {
-      cutShort.add(lines);
-      last = line.hash();
+      cutShort.put(lines, name);
     } else {
-      var kind = line.kind() == Kind.CUT_SHORT ? Kind.FOREIGN : line.kind();
-      found = "line " + lines + " " + kind.words();
+      followsFault = true;
+      return fault(name, (line.kind() == Kind.CUT_SHORT ? Kind.FOREIGN : line.kind()).words());
     }
-    problem = problem.isEmpty() ? found : problem;
+    followsFault = found.filter(fault -> fault.line().equals(name)).isPresent();
+    last = line.hash();
+    nameOfLast = name;
     return found;
   }
 
@@ -51,23 +68,30 @@ public final class LedgerProof {
         && ((first == 0 && mayHaveLostOlder) || line.canStartEntry(number + 1));
   }
 
-  private String begin(LedgerLine line) {
-    first = line.number();
-    if (first != 1) {
-      return mayHaveLostOlder ? "" : "entry 1 is missing: the first entry has number " + first;
+  private Optional<Fault> checkEntry(LedgerLine line, String name) {
+    if (line.number() == number + 1) {
+      if (line.previousHash().equals(last)) {
+        return Optional.empty();
+      }
+      return nameOfLast.isEmpty()
+          ? fault(name, "has entry 1, but also the hash of an earlier line")
+          : fault(nameOfLast, "does not match the hash that " + name + " has of it");
+    } else if (followsFault || (first == 0 && mayHaveLostOlder)) {
+      // The missing entry may be in the damaged line before this one, or rotation has deleted it.
+      return Optional.empty();
+    } else if (cutShort.containsKey(lines - 1)) {
+      return fault(
+          nameOfLast, Kind.CUT_SHORT.words() + ", and entry " + (number + 1) + " is missing");
     }
-    return line.previousHash().equals(last) ? "" : "entry 1 is not the start of a ledger";
+    var reason =
+        first == 0
+            ? "entry 1 is missing; rotation may have moved it to a file that is not here"
+            : "follows entry " + number;
+    return fault(name, "has entry " + line.number() + ", but " + reason);
   }
 
-  private String continueWith(LedgerLine line) {
-    if (line.number() != number + 1) {
-      return "entry " + number + " is followed by entry " + line.number();
-    }
-    if (line.previousHash().equals(last)) {
-      return "";
-    }
-    var changed = cutShort.contains(lines - 1) ? "line " + (lines - 1) : "entry " + number;
-    return changed + " was changed after entry " + line.number() + " was written";
+  private static Optional<Fault> fault(String line, String words) {
+    return Optional.of(new Fault(line, words));
   }
 
   public long lines() {
@@ -87,13 +111,11 @@ public final class LedgerProof {
     return last;
   }
 
-  /** Returns the positions, from 1, of truncated lines. The chain continues after them. */
-  public List<Long> cutShort() {
-    return List.copyOf(cutShort);
-  }
-
-  /** Returns the first thing that is wrong; empty if nothing is. */
-  public String problem() {
-    return problem.isEmpty() && first == 0 ? "it has no complete line" : problem;
+  /**
+   * Returns the names of the truncated lines, by their position among the lines of all files, from
+   * 1. The chain continues after them.
+   */
+  public Map<Long, String> cutShort() {
+    return Collections.unmodifiableMap(cutShort);
   }
 }

@@ -141,9 +141,11 @@ class LedgerTest {
     var oldest = new LedgerFiles(file()).oldestFirst().get(0);
     var lines = Files.readAllLines(oldest);
     writeLines(oldest, lines.subList(1, lines.size()));
-    assertThat(problem(1000)).startsWith("entry 1 is missing: the first entry has number ");
+    assertThat(problem(1000))
+        .matches("line 1 of ledger.json.\\d has entry \\d+, but entry 1 is missing; rotation .*");
     Files.delete(oldest);
-    assertThat(problem(1000)).startsWith("entry 1 is missing: the first entry has number ");
+    assertThat(problem(1000))
+        .matches("line 1 of ledger.json.\\d has entry \\d+, but entry 1 is missing; rotation .*");
   }
 
   @ParameterizedTest
@@ -231,7 +233,7 @@ class LedgerTest {
     assertThat(problem(FULL)).isEmpty();
     append(2, FULL);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(proof(FULL).cutShort()).containsExactly(2L);
+    assertThat(proof(FULL).cutShort()).containsOnlyKeys(2L);
     assertThat(lines()).extracting("number").containsExactly(1L, 0L, 2L, 3L);
 
     var lines = Files.readAllLines(file());
@@ -246,7 +248,7 @@ class LedgerTest {
     Files.write(file(), new byte[300], APPEND);
     append(1, FULL);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(proof(FULL).cutShort()).containsExactly(2L);
+    assertThat(proof(FULL).cutShort()).containsOnlyKeys(2L);
   }
 
   @Test
@@ -254,7 +256,7 @@ class LedgerTest {
     Files.writeString(file(), "{\"n\":1,\"time\":\"2026-11-2");
     append(1, FULL);
     assertThat(problem(FULL)).isEmpty();
-    assertThat(proof(FULL).cutShort()).containsExactly(1L);
+    assertThat(proof(FULL).cutShort()).containsOnlyKeys(1L);
   }
 
   @ParameterizedTest
@@ -265,9 +267,9 @@ class LedgerTest {
         "\0\0\0\0\0\0\0\0",
         "{\"n\":1,\"time\":\"2026\n{\"n\":2,\"time\":\"2026\n",
       })
-  void a_file_without_a_complete_entry_is_not_intact(String content) throws Exception {
+  void finds_no_entry_in_a_file_without_a_complete_one(String content) throws Exception {
     Files.writeString(file(), content);
-    assertThat(problem(FULL)).isNotEmpty();
+    assertThat(proof(FULL).first()).isZero();
   }
 
   @Test
@@ -284,7 +286,7 @@ class LedgerTest {
     var oneCut = new ArrayList<>(lines);
     oneCut.set(2, lines.get(2).substring(0, 100));
     writeLines(file(), oneCut);
-    assertThat(problem(FULL)).isEqualTo("entry 2 is followed by entry 4");
+    assertThat(problem(FULL)).isEqualTo("line 3 is not a complete entry, and entry 3 is missing");
   }
 
   @Test
@@ -450,18 +452,26 @@ class LedgerTest {
   private LedgerProof proof(long full) throws IOException {
     var files = new LedgerFiles(file(), full);
     var proof = new LedgerProof(files.mayHaveLostOlder());
-    files.read(line -> proof.follow(line).isEmpty());
+    files.read((line, name) -> proof.follow(line, name).isEmpty());
     return proof;
   }
 
   private List<LedgerLine> lines() throws IOException {
     var lines = new ArrayList<LedgerLine>();
-    new LedgerFiles(file()).read(lines::add);
+    new LedgerFiles(file()).read((line, name) -> lines.add(line));
     return lines;
   }
 
   private String problem(long full) throws IOException {
-    return proof(full).problem();
+    var files = new LedgerFiles(file(), full);
+    var proof = new LedgerProof(files.mayHaveLostOlder());
+    var faults = new ArrayList<String>();
+    files.read(
+        (line, name) -> {
+          proof.follow(line, name).ifPresent(fault -> faults.add(fault.toString()));
+          return true;
+        });
+    return faults.isEmpty() ? "" : faults.get(0);
   }
 
   private Path file() {

@@ -26,7 +26,10 @@ class LedgerPageIT {
   private Path ledger;
   private String lastHash = "0".repeat(64);
 
-  /** Writes a message for each of 20 days. The last has another version and another endpoint. */
+  /**
+   * Writes a message for each of 20 days. Each has its own version, and the last has another
+   * endpoint.
+   */
   @BeforeEach
   void writeLedger() throws Exception {
     var lines = new StringBuilder();
@@ -35,7 +38,7 @@ class LedgerPageIT {
           """
           {"n":%1$d,"time":"2026-11-%1$02dT18:00:00Z","id":"00000000-0000-4000-8000-0000000000%1$02d","profile":"kafka",\
           "message":{"version":"4.4.%2$d"},"outcome":"sent","consent":"nobody has opted out","endpoint":"%3$s","before":"%4$s"}"""
-              .formatted(number, number / 20, number == 20 ? OTHER : VENDOR, lastHash);
+              .formatted(number, number, number == 20 ? OTHER : VENDOR, lastHash);
       lines.append(line).append('\n');
       var digest = MessageDigest.getInstance("SHA-256").digest(line.getBytes(UTF_8));
       lastHash = HexFormat.of().formatHex(digest);
@@ -57,12 +60,10 @@ class LedgerPageIT {
             OTHER + "</td><td>1</td>",
             VENDOR + "</td><td>19</td>",
             "<h2>2026-11-20</h2>",
-            "nobody has opted out",
             OTHER,
-            "<code>version</code> 4.4.0 → 4.4.1.",
+            "nobody has opted out",
             "<h2>2026-11-19</h2>",
             VENDOR,
-            "No changes since",
             "What the fields of Apache Kafka mean");
   }
 
@@ -88,6 +89,38 @@ class LedgerPageIT {
   @Test
   void fitsAPhoneAndPaperWithoutAnyBoxThatScrolls() throws Exception {
     assertFits(written("ledger", "view", ledger.toString()));
+  }
+
+  @Test
+  void thePrintoutHasItsFileAndEveryMessage() throws Exception {
+    try (var tab = new Browser(temporary).open()) {
+      tab.load(written("ledger", "view", ledger.toString()).toUri().toString());
+      var text = tab.print(temporary.resolve("page.pdf")).replaceAll("\\s", "");
+
+      assertThat(text).contains(ledger.toRealPath().toString(), lastHash);
+      for (var number = 1; number <= 20; number++) {
+        assertThat(text).containsOnlyOnce("{\"version\":\"4.4." + number + "\"}");
+      }
+    }
+  }
+
+  @Test
+  void breaksTheNameOfAFieldOnlyAfterADot() throws Exception {
+    try (var tab = new Browser(temporary).open()) {
+      for (var width : List.of(390, 718)) {
+        tab.emulate(width, "light");
+        tab.load(written("ledger", "view", ledger.toString()).toUri().toString());
+
+        tab.expect(
+            """
+            [...document.querySelectorAll('td code')].flatMap(name => [...name.childNodes]).filter(part => {
+              const range = new Range();
+              range.selectNodeContents(part);
+              return range.getClientRects().length > 1;
+            }).map(part => part.textContent).join()""",
+            "");
+      }
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.it;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -173,6 +174,17 @@ final class Tab implements AutoCloseable {
         to,
         Base64.getDecoder()
             .decode(call("Page.captureScreenshot", Map.of()).path("data").asString()));
+  }
+
+  /** Prints the page on A4 paper, and returns the text of the PDF as pdftotext reads it. */
+  String print(Path pdf) throws Exception {
+    var printed = call("Page.printToPDF", Map.of("paperWidth", 8.27, "paperHeight", 11.69));
+    Files.write(pdf, Base64.getDecoder().decode(printed.path("data").asString()));
+    var reader =
+        new ProcessBuilder("pdftotext", "-raw", "-enc", "UTF-8", pdf.toString(), "-").start();
+    var text = new String(reader.getInputStream().readAllBytes(), UTF_8);
+    assertThat(reader.waitFor()).as("the exit status of pdftotext").isZero();
+    return text;
   }
 
   private JsonNode call(String method, Map<String, ?> parameters) throws Exception {

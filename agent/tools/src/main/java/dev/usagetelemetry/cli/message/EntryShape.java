@@ -1,9 +1,11 @@
 package dev.usagetelemetry.cli.message;
 
+import dev.usagetelemetry.ledger.LedgerLine;
 import dev.usagetelemetry.model.StringShape;
 import dev.usagetelemetry.profile.ShownText;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
@@ -19,6 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class EntryShape {
 
   private static final Pattern PROFILE = Pattern.compile("[a-z][a-z0-9-]{0,39}");
+  private static final List<String> TEXTS = List.of("outcome", "fields", "endpoint", "service");
+  private static final List<String> LISTS = List.of("optOuts", "allowedEndpoints", "sections");
 
   /** Limits the memory for one line. The largest message has a few thousand tokens. */
   private static final JsonMapper READER =
@@ -38,15 +42,23 @@ final class EntryShape {
     }
   }
 
+  /** Returns why {@link #parse} has refused a line, in words that follow "line N". */
+  static String faultOf(String line) {
+    try {
+      var unused = READER.readTree(line);
+      return LedgerLine.Kind.FOREIGN.words();
+    } catch (JacksonException noJson) {
+      return "is not valid JSON";
+    }
+  }
+
   private static boolean fits(JsonNode entry) {
     return isTime(entry.path("time"))
         && StringShape.UUID.fits(entry.path("id").asString(""))
         && PROFILE.matcher(entry.path("profile").asString("")).matches()
         && isAbsentOr(entry.path("message").isObject(), entry.path("message"))
-        && isAbsentOr(entry.path("outcome").isString(), entry.path("outcome"))
-        && isAbsentOr(entry.path("fields").isString(), entry.path("fields"))
-        && isAbsentOr(hasTexts(entry.path("optOuts")), entry.path("optOuts"))
-        && isAbsentOr(hasTexts(entry.path("allowedEndpoints")), entry.path("allowedEndpoints"))
+        && TEXTS.stream().map(entry::path).allMatch(part -> isAbsentOr(part.isString(), part))
+        && LISTS.stream().map(entry::path).allMatch(part -> isAbsentOr(hasTexts(part), part))
         && hasValues(entry.path("message"))
         && canBeShown(entry);
   }

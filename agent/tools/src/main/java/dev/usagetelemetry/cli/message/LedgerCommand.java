@@ -12,7 +12,10 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -45,7 +48,7 @@ public final class LedgerCommand extends Command {
       paramLabel = "verify|show|view|send",
       description = {
         "verify: checks that no line before the last was changed or removed",
-        "show: prints every message with its time and outcome",
+        "show: prints every message with each attempt to send it",
         "view: prints an HTML page, as in: ledger view FILE > page.html",
         "send: posts the messages that could not be sent, each once"
       })
@@ -62,7 +65,7 @@ public final class LedgerCommand extends Command {
       paramLabel = "HASH",
       description = {
         "With verify, show, view and send: the hash of the last line, as printed by an earlier verify. If no"
-            + " line has it, the ledger was cut off or rewritten."
+            + " line has it, the ledger was cut off or rewritten, or rotation has deleted the line."
       })
   private @Nullable String last;
 
@@ -75,8 +78,17 @@ public final class LedgerCommand extends Command {
   @Option(names = "--json", description = "With verify and show: prints JSON.")
   private boolean json;
 
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private String problemOfSent = "";
+
   @Override
   public Integer call() throws IOException {
+    if (last != null) {
+      last = last.strip().toLowerCase(Locale.ROOT);
+      if (!last.matches("[0-9a-f]{64}")) {
+        throw usageError("--last needs a whole hash of 64 hexadecimal digits, as verify prints it");
+      }
+    }
     var files = new LedgerFiles(file);
     if (files.oldestFirst().isEmpty()) {
       throw new Failed("no such ledger: " + file);
@@ -95,19 +107,8 @@ public final class LedgerCommand extends Command {
     }
   }
 
-  /** Checks the ledger, and fails if a line seems to be an entry but has been forged. */
   private Findings check(LedgerFiles files) throws IOException {
-    var findings = LedgerReader.read(files, last, batch -> {}, batch -> {});
-    if (findings.proof().problem().isEmpty()) {
-      requireReadable(findings);
-    }
-    return findings;
-  }
-
-  private static void requireReadable(Findings findings) {
-    if (!findings.unreadable().isEmpty()) {
-      throw new Failed(findings.unreadable());
-    }
+    return LedgerReader.read(files, last, batch -> {}, batch -> {});
   }
 
   private int verify(Findings findings) {
@@ -120,7 +121,7 @@ public final class LedgerCommand extends Command {
               .put("first", proof.first())
               .put("last", proof.last())
               .put("problem", findings.problem());
-      proof.cutShort().forEach(answer.putArray("cutShort")::add);
+      proof.cutShort().keySet().forEach(answer.putArray("cutShort")::add);
       out().println(answer.toPrettyString());
     } else if (findings.problem().isEmpty()) {
       findings.checked().forEach(out()::println);
@@ -134,24 +135,37 @@ public final class LedgerCommand extends Command {
 
   private static void printWarnings(Findings findings, PrintWriter to) {
     if (findings.problem().isEmpty()) {
-      findings.cutShort().forEach(to::println);
+      findings.cutShort().forEach(cut -> to.println("Warning: " + cut));
     } else {
-      to.println("The ledger is not intact: " + findings.problem());
+      to.println("The ledger " + findings.verdict());
     }
   }
 
   private int show(LedgerFiles files) throws IOException {
-    var findings = check(files);
-    requireReadable(findings);
     Consumer<List<LedgerMessage>> printer =
         batch -> {
-          var sent = new SentMessages(files.file(), batch);
+          var sent = readSent(files, batch);
           batch.forEach(kept -> out().println(json ? asJson(kept, sent) : asText(kept, sent)));
         };
-    LedgerReader.read(files, last, printer, printer);
+    return finish(LedgerReader.read(files, last, printer, printer));
+  }
+
+  private SentMessages readSent(LedgerFiles files, List<LedgerMessage> batch) {
+    var sent = new SentMessages(files.file(), batch, null);
+    sent.cutShort().forEach(cut -> warnings.add("Warning: " + cut));
+    problemOfSent = sent.problem();
+    return sent;
+  }
+
+  /** Prints the warnings of show and view, which fail if their output may lack something. */
+  private int finish(Findings findings) {
     out().flush();
     printWarnings(findings, err());
-    return SUCCESS;
+    warnings.forEach(err()::println);
+    if (!problemOfSent.isEmpty()) {
+      throw new Failed(problemOfSent + ", so more messages may have left than are shown");
+    }
+    return findings.hasUnreadable() ? FAILURE : SUCCESS;
   }
 
   private static String asJson(LedgerMessage kept, SentMessages sent) {
@@ -169,10 +183,13 @@ public final class LedgerCommand extends Command {
     for (var each : sent.attemptsOf(kept)) {
       attempts
           .addObject()
+          .put("by", each.by().toString())
           .put("time", each.time())
           .put("endpoint", each.endpoint())
           .put("outcome", each.outcome())
-          .put("delivery", each.status().toString());
+          .put("delivery", each.status().toString())
+          .put("service", each.service())
+          .putPOJO("sections", each.sections());
     }
     return answer.set("message", kept.message()).toString();
   }
@@ -180,7 +197,7 @@ public final class LedgerCommand extends Command {
   private static String asText(LedgerMessage kept, SentMessages sent) {
     var text = new StringBuilder();
     text.append("%s  %s  %s%n".formatted(kept.time(), kept.profile(), sent.statusOf(kept)));
-    for (var fact : LedgerPage.factsOf(kept, sent)) {
+    for (var fact : LedgerPage.factsOf(kept, sent.attemptsOf(kept))) {
       text.append("  %-12s %s%n".formatted(fact.name(), fact.text()));
     }
     return text + MessageSink.indented(kept.message()) + "\n";
@@ -189,21 +206,21 @@ public final class LedgerCommand extends Command {
   private int view(LedgerFiles files) throws IOException {
     var newest = new ArrayList<LedgerMessage>();
     var findings = LedgerReader.read(files, last, batch -> {}, newest::addAll);
-    var sent = new SentMessages(files.file(), newest);
-    Documents.write("ledger.html", LedgerPage.of(findings, newest, sent), out());
-    out().flush();
-    requireReadable(findings);
-    printWarnings(findings, err());
-    return SUCCESS;
+    var page = LedgerPage.of(files.file(), findings, newest, readSent(files, newest));
+    Documents.write("ledger.html", page, out());
+    return finish(findings);
   }
 
   private int send(LedgerFiles files) throws IOException {
-    var problem = check(files).problem();
-    if (!problem.isEmpty()) {
-      throw new Failed("the ledger is not intact: " + problem);
+    var findings = check(files);
+    if (!findings.problem().isEmpty()) {
+      throw new Failed("the ledger " + findings.verdict());
     }
     var sending = new LedgerSending(files, endpoint(), ProcessValues.ofThisProcess(), err());
-    LedgerReader.read(files, last, sending::send, sending::send);
+    try (var attempts = new AttemptsFile(files.file())) {
+      Consumer<List<LedgerMessage>> sender = batch -> sending.send(batch, attempts);
+      LedgerReader.read(files, last, sender, sender);
+    }
     sending.reportPause();
     out().printf("%s sent, %s could not be sent%n", sending.sent(), sending.failed());
     return sending.failed() == 0 && sending.isComplete() ? SUCCESS : FAILURE;

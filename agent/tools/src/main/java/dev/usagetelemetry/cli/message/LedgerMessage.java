@@ -5,6 +5,7 @@ import dev.usagetelemetry.schedule.CycleOutcome;
 import dev.usagetelemetry.schedule.CycleOutcome.Kind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -15,7 +16,8 @@ import tools.jackson.databind.json.JsonMapper;
  * fraction of the memory of its parsed form.
  *
  * @param line the line with the message; empty if only its outcome has been read
- * @param outcome empty if the JVM ended before the outcome was known
+ * @param outcome empty if none is recorded
+ * @param ended the time of the line with the outcome; without an outcome, that of the message
  * @param status how far the server's own attempts have brought the message
  * @param problem what the ledger's check has found at the message's lines, or empty
  */
@@ -25,6 +27,7 @@ record LedgerMessage(
     String profile,
     String line,
     String outcome,
+    Instant ended,
     DeliveryStatus status,
     String problem) {
 
@@ -32,25 +35,28 @@ record LedgerMessage(
       Set.of(Kind.FAILED, Kind.NO_ENDPOINT, Kind.STOPPED);
 
   /**
-   * The stored consent of a message that a policy has redirected. In entries of releases up to
-   * 1.6.1, nothing else shows that restriction.
+   * The stored consent of a message that a policy has redirected. In an entry without the key
+   * {@code allowedEndpoints}, nothing else shows that restriction.
    */
   private static final String REDIRECTED = "to the collector of the organization's policy only";
 
   static LedgerMessage of(JsonNode entry, String line) {
+    var time = Instant.parse(entry.path("time").asString());
     return new LedgerMessage(
         entry.path("id").asString(),
-        Instant.parse(entry.path("time").asString()),
+        time,
         entry.path("profile").asString(),
         entry.has("message") ? line : "",
         entry.path("outcome").asString(""),
+        time,
         statusIn(entry),
         "");
   }
 
   /**
-   * Returns the status that an entry states. Releases up to 1.6.1 state none, and record only the
-   * last of their attempts, so every message that they have tried to send may have left.
+   * Returns the status that an entry states. An entry without the key {@code delivery} has the
+   * outcome of only the last request, so its message may have left if the server has tried to send
+   * it.
    */
   private static DeliveryStatus statusIn(JsonNode entry) {
     var kind = CycleOutcome.kindOf(entry.path("outcome").asString("")).orElse(Kind.FAILED);
@@ -61,28 +67,27 @@ record LedgerMessage(
   }
 
   /**
-   * Adds the outcome from a later ledger line with the same id. A second outcome, a second message
-   * or another profile is marked as a problem.
+   * Returns why a later line with the same id cannot be this message's outcome; empty if it can.
    */
-  LedgerMessage merge(LedgerMessage second) {
+  String contradiction(LedgerMessage second) {
     if (!outcome.isEmpty()) {
-      return disagreeing("it already had an outcome");
+      return "it already had an outcome";
     } else if (second.outcome.isEmpty() || second.hasMessage()) {
-      return disagreeing("it was written twice");
-    } else if (!second.profile.equals(profile) || !hasMessage()) {
-      return disagreeing("its lines belong to two messages");
+      return "it was written twice";
     }
-    return new LedgerMessage(id, time, profile, line, second.outcome, second.status, problem);
+    return second.profile.equals(profile) && hasMessage() ? "" : "its lines belong to two messages";
   }
 
-  private LedgerMessage disagreeing(String how) {
-    return marked("the lines of message " + id + " disagree: " + how);
+  /** Adds the outcome from a later ledger line with the same id. */
+  LedgerMessage merge(LedgerMessage second) {
+    return new LedgerMessage(
+        id, time, profile, line, second.outcome, second.time, second.status, problem);
   }
 
   /** Returns a copy with this problem, unless the message has one already. */
   LedgerMessage marked(String found) {
     return problem.isEmpty()
-        ? new LedgerMessage(id, time, profile, line, outcome, status, found)
+        ? new LedgerMessage(id, time, profile, line, outcome, ended, status, found)
         : this;
   }
 
@@ -101,6 +106,15 @@ record LedgerMessage(
 
   JsonNode message() {
     return part("message");
+  }
+
+  /** Returns the message's top-level keys, by which a policy allows its parts. */
+  List<String> sections() {
+    return List.copyOf(message().propertyNames());
+  }
+
+  JsonNode messageWith(List<String> sections) {
+    return message().asObject().retain(sections);
   }
 
   /** Returns the number of the entry that has the message. */
@@ -123,12 +137,12 @@ record LedgerMessage(
     return consent().equals(REDIRECTED) ? List.of(endpoint()) : texts("allowedEndpoints");
   }
 
-  /** Returns the hash that names the message's set of fields; empty in older ledgers. */
+  /** Returns the hash that names the message's set of fields; empty if the entry lacks the key. */
   String fields() {
     return part("fields").asString("");
   }
 
-  /** Returns the names of the product's opt-out variables; empty in older ledgers. */
+  /** Returns the names of the product's opt-out variables; empty if the entry lacks the key. */
   List<String> optOuts() {
     return texts("optOuts");
   }
@@ -142,15 +156,28 @@ record LedgerMessage(
         || CycleOutcome.kindOf(outcome).filter(STILL_TO_SEND::contains).isPresent();
   }
 
-  /**
-   * Returns the outcome for people. Releases up to 1.6.1 wrote "not sent" even after an attempt.
-   */
-  String outcomeInWords() {
-    if (outcome.isEmpty()) {
-      return "unknown: the JVM ended first, or is still trying";
+  /** Returns the server's delivery with all its retries; empty if the server has begun none. */
+  Optional<Attempt> attemptOfServer() {
+    var endpoint = endpoint();
+    var kind = CycleOutcome.kindOf(outcome).orElse(Kind.FAILED);
+    if (status == DeliveryStatus.NEVER_LEFT && (endpoint.isEmpty() || kind == Kind.NOT_SHOWN)) {
+      return Optional.empty();
     }
-    return status == DeliveryStatus.NEVER_LEFT
-        ? outcome
-        : outcome.replace(CycleOutcome.NOT_SENT, "no further attempt: ");
+    // An entry without the key "delivery" can say "not sent" although a request has left.
+    var words =
+        status == DeliveryStatus.NEVER_LEFT
+            ? outcome
+            : outcome.replace(CycleOutcome.NOT_SENT, "no further attempt: ");
+    // Only a redirected message can have a service label.
+    var service = part("service").asString(consent().equals(REDIRECTED) ? null : "");
+    return Optional.of(
+        new Attempt(
+            Attempt.Sender.SERVER,
+            ended.toString(),
+            endpoint,
+            words.isEmpty() ? Attempt.NO_OUTCOME : words,
+            status,
+            service,
+            sections()));
   }
 }

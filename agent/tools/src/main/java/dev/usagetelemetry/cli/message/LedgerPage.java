@@ -5,187 +5,191 @@ import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.cli.document.Dictionary;
 import dev.usagetelemetry.cli.message.LedgerReader.Findings;
 import dev.usagetelemetry.ledger.DeliveryStatus;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a ledger's HTML page: what was checked, where the messages went, and each message
- * with its changes, the newest first.
+ * The content of a ledger's HTML page: what was checked, and what left on each day and where to,
+ * the newest first.
  *
- * @param omitted how many older messages did not fit in memory
- * @param dictionaries the field descriptions, which are available only for built-in profiles
+ * @param all the cards of all days
  */
 record LedgerPage(
-    Findings findings,
-    long omitted,
-    Counts total,
-    Collection<Counts> endpoints,
-    Collection<Day> days,
-    List<Dictionary> dictionaries) {
-
-  /** The page lists no changes of these fields, because they change with every message. */
-  private static final List<String> ALWAYS_NEW = List.of("uptime", "countedFor", "receipt");
+    Path file, Findings findings, SentMessages sent, List<LedgerMessage> messages, Group all) {
 
   private static final int MAX_LINKS = 20;
-  private static final String ABSENT = "absent";
-  private static final String UNRECORDED = "an endpoint that is not recorded";
-
-  /** How many of some messages have each delivery status. */
-  static final class Counts {
-    final String name;
-    long delivered;
-    long possiblyLeft;
-    long neverLeft;
-
-    Counts(String name) {
-      this.name = name;
-    }
-
-    void add(DeliveryStatus status) {
-      delivered += status == DeliveryStatus.DELIVERED ? 1 : 0;
-      possiblyLeft += status == DeliveryStatus.POSSIBLY_LEFT ? 1 : 0;
-      neverLeft += status == DeliveryStatus.NEVER_LEFT ? 1 : 0;
-    }
-  }
-
-  record Day(Counts counts, List<Message> messages) {}
 
   record Fact(String name, String text) {}
 
-  record Change(String field, String was, String is) {}
-
   /**
-   * A message on the page. Its texts are made only while it is written, to save memory.
+   * An attempt in which a message has or may have left, or a message that never left. Its texts are
+   * made only while it is written, to save memory.
    *
-   * @param previous the previous message of the same server, as far as the ledger shows that
+   * @param attempt null if the message never left
+   * @param isLast whether this is the message's last card, which alone lists all its attempts
    */
-  record Message(LedgerMessage kept, @Nullable LedgerMessage previous, SentMessages sent) {
-    String time() {
-      return kept.time().toString().replaceAll(".*T|Z", "");
+  record Card(
+      LedgerMessage kept,
+      @Nullable Attempt attempt,
+      boolean isLast,
+      String time,
+      SentMessages sent) {
+
+    String day() {
+      return time.isEmpty() ? "Unknown day" : time.replaceFirst("T.*", "");
     }
 
     DeliveryStatus status() {
-      return sent.statusOf(kept);
+      return attempt == null ? DeliveryStatus.NEVER_LEFT : attempt.status();
+    }
+
+    String destination() {
+      return attempt == null ? "" : attempt.destination();
+    }
+
+    String content() {
+      return attempt == null ? "" : attempt.content(kept);
     }
 
     List<Fact> facts() {
-      return factsOf(kept, sent);
+      var attempts = isLast ? sent.attemptsOf(kept) : List.<Attempt>of();
+      return factsOf(kept, attempt != null && attempts.size() == 1 ? List.of() : attempts);
     }
 
+    /** Returns the message as it left, or as it is recorded. */
     String text() {
-      return MessageSink.indented(kept.message());
+      var sections = attempt == null ? null : attempt.sections();
+      return MessageSink.indented(sections == null ? kept.message() : kept.messageWith(sections));
+    }
+  }
+
+  /** The cards of a day, of an endpoint, or of both. */
+  record Group(String name, List<Card> cards) {
+
+    /** Returns how many different messages have or may have left. */
+    long left() {
+      return cards.stream()
+          .filter(card -> card.attempt != null)
+          .map(card -> card.kept.id())
+          .distinct()
+          .count();
     }
 
-    boolean hasPrevious() {
-      return previous != null;
+    Counts counts() {
+      return Counts.of(cards.stream().map(Card::status).toList());
     }
 
-    List<Change> changes() {
-      var now = MessageSink.fields(kept.message());
-      var last = previous == null ? now : MessageSink.fields(previous.message());
-      var names = new LinkedHashMap<>(now);
-      last.forEach(names::putIfAbsent);
-      ALWAYS_NEW.forEach(names::remove);
-      return names.keySet().stream()
-          .map(
-              name ->
-                  new Change(name, last.getOrDefault(name, ABSENT), now.getOrDefault(name, ABSENT)))
-          .filter(change -> !change.was().equals(change.is()))
+    List<Group> days() {
+      return groups(
+          cards.stream()
+              .collect(Collectors.groupingBy(Card::day, LinkedHashMap::new, Collectors.toList())));
+    }
+
+    List<Group> endpoints() {
+      return groups(
+          cards.stream()
+              .filter(card -> card.attempt != null)
+              .collect(
+                  Collectors.groupingBy(Card::destination, TreeMap::new, Collectors.toList())));
+    }
+
+    private static List<Group> groups(Map<String, List<Card>> byName) {
+      return byName.entrySet().stream()
+          .map(each -> new Group(each.getKey(), each.getValue()))
           .toList();
     }
+
+    String anchor() {
+      return name.replace(' ', '-');
+    }
+
+    /** Leaves out the cards, since Mustache makes a text of each section's value. */
+    @Override
+    public String toString() {
+      return name;
+    }
   }
 
-  static LedgerPage of(Findings findings, List<LedgerMessage> kept, SentMessages sent) {
-    var messages = new ArrayList<Message>();
-    for (var ofServer : Backlog.byServer(kept)) {
-      for (var i = 0; i < ofServer.size(); i++) {
-        messages.add(new Message(ofServer.get(i), i == 0 ? null : ofServer.get(i - 1), sent));
+  record Counts(int delivered, int possiblyLeft, int neverLeft) {
+    static Counts of(List<DeliveryStatus> statuses) {
+      return new Counts(
+          Collections.frequency(statuses, DeliveryStatus.DELIVERED),
+          Collections.frequency(statuses, DeliveryStatus.POSSIBLY_LEFT),
+          Collections.frequency(statuses, DeliveryStatus.NEVER_LEFT));
+    }
+  }
+
+  static LedgerPage of(
+      Path file, Findings findings, List<LedgerMessage> messages, SentMessages sent) {
+    var cards = new ArrayList<Card>();
+    for (var kept : messages) {
+      var left = sent.attemptsOf(kept).stream().filter(Attempt::mayHaveLeft).iterator();
+      if (!left.hasNext()) {
+        cards.add(new Card(kept, null, true, kept.time().toString(), sent));
+      }
+      while (left.hasNext()) {
+        var attempt = left.next();
+        cards.add(new Card(kept, attempt, !left.hasNext(), attempt.time(), sent));
       }
     }
-    messages.sort(
-        Comparator.comparing(
-            Message::kept,
-            Comparator.comparing(LedgerMessage::time).thenComparing(LedgerMessage::number)));
-    Collections.reverse(messages);
-    var total = new Counts("");
-    var endpoints = new TreeMap<String, Counts>();
-    var days = new LinkedHashMap<String, Day>();
-    var products = new TreeSet<String>();
-    for (var message : messages) {
-      var date = message.kept().time().toString().replaceFirst("T.*", "");
-      var day = days.computeIfAbsent(date, first -> new Day(new Counts(date), new ArrayList<>()));
-      day.messages().add(message);
-      day.counts().add(message.status());
-      total.add(message.status());
-      destinations(message.kept(), sent)
-          .forEach((url, status) -> endpoints.computeIfAbsent(url, Counts::new).add(status));
-      products.add(message.kept().profile());
-    }
-    products.retainAll(BuiltIn.ids());
-    return new LedgerPage(
-        findings,
-        findings.messages() - kept.size(),
-        total,
-        endpoints.values(),
-        days.values(),
-        products.stream().map(id -> Dictionary.of(NamedProfile.read(id))).toList());
+    cards.sort(Comparator.comparing(Card::time));
+    Collections.reverse(cards);
+    return new LedgerPage(file, findings, sent, messages, new Group("All days", cards));
   }
 
-  /** Returns each endpoint that has or may have got a message. */
-  private static Map<String, DeliveryStatus> destinations(LedgerMessage kept, SentMessages sent) {
-    var all = new HashMap<String, DeliveryStatus>();
-    all.put(named(kept.endpoint()), kept.status());
-    for (var each : sent.attemptsOf(kept)) {
-      all.merge(
-          named(each.endpoint()), each.status(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-    }
-    all.values().removeIf(DeliveryStatus.NEVER_LEFT::equals);
-    return all;
-  }
-
-  /** Returns under which consent a message was made, and who has tried to send it where. */
-  static List<Fact> factsOf(LedgerMessage kept, SentMessages sent) {
+  /** Returns under which consent a message was made, followed by these attempts to send it. */
+  static List<Fact> factsOf(LedgerMessage kept, List<Attempt> attempts) {
     var facts = new ArrayList<Fact>();
     facts.add(new Fact("Consent", kept.consent().isEmpty() ? "not recorded" : kept.consent()));
-    if (kept.status() != DeliveryStatus.NEVER_LEFT || !kept.endpoint().isEmpty()) {
-      facts.add(new Fact("Endpoint", named(kept.endpoint())));
+    if (kept.attemptOfServer().isEmpty()) {
+      facts.add(new Fact("When made", kept.outcome()));
     }
-    facts.add(new Fact("Server", kept.outcomeInWords()));
-    for (var each : sent.attemptsOf(kept)) {
-      var when = each.time().isEmpty() ? "" : " at " + each.time();
-      facts.add(new Fact("ledger send", each.outcome() + ", to " + named(each.endpoint()) + when));
-    }
+    attempts.forEach(each -> facts.add(new Fact("Attempt", each.describe(kept))));
     return facts;
   }
 
-  private static String named(String endpoint) {
-    return endpoint.isEmpty() ? UNRECORDED : endpoint;
+  Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Returns the newest messages at which the check has found a problem, for links to them. */
-  List<LedgerMessage> marked() {
-    return days.stream()
-        .flatMap(day -> day.messages().stream().map(Message::kept))
-        .filter(kept -> !kept.problem().isEmpty())
-        .limit(MAX_LINKS)
+  /** Counts each message once, by how far it has come. */
+  Counts total() {
+    return Counts.of(messages.stream().map(sent::statusOf).toList());
+  }
+
+  /** Returns the field descriptions, which are available only for built-in profiles. */
+  List<Dictionary> dictionaries() {
+    return messages.stream()
+        .map(LedgerMessage::profile)
+        .distinct()
+        .sorted()
+        .filter(BuiltIn.ids()::contains)
+        .map(id -> Dictionary.of(NamedProfile.read(id)))
         .toList();
   }
 
-  boolean hasMessages() {
-    return !days.isEmpty();
+  /** Returns the first messages that have a damaged line, for links to them. */
+  List<LedgerMessage> marked() {
+    return messages.stream().filter(kept -> !kept.problem().isEmpty()).limit(MAX_LINKS).toList();
   }
 
-  boolean hasOmitted() {
-    return omitted > 0;
+  boolean hasMessages() {
+    return !messages.isEmpty();
+  }
+
+  /** Returns how many older messages did not fit in memory; empty if all did. */
+  String omitted() {
+    var count = findings.messages() - messages.size();
+    return count == 0 ? "" : Long.toString(count);
   }
 }

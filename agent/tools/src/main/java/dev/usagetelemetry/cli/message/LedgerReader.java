@@ -4,15 +4,14 @@ import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.ledger.LedgerLine;
 import dev.usagetelemetry.ledger.LedgerLine.Kind;
 import dev.usagetelemetry.ledger.LedgerProof;
+import dev.usagetelemetry.ledger.LedgerProof.Fault;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Checks a ledger and turns its lines into messages, in limited memory. It passes the messages on
@@ -23,13 +22,30 @@ final class LedgerReader {
   /**
    * What the check of a ledger has found.
    *
-   * @param problem the first reason why the ledger is not intact; empty if there is none
-   * @param unreadable why the first line that is not an entry cannot be read; empty if all can
-   * @param notedLine the position, from 1, of the line with the noted hash; 0 if there is none
+   * @param problems what is wrong, with at most one fault for each line; empty if nothing is
+   * @param mayBeIntact whether the only problem is a noted line that rotation may have deleted
+   * @param hasUnreadable whether a line that is not truncated cannot be read as an entry
+   * @param notedLine the name of the line with the noted hash; empty if there is none
    * @param messages how many messages the ledger has
    */
   record Findings(
-      LedgerProof proof, String problem, String unreadable, long notedLine, long messages) {
+      LedgerProof proof,
+      List<String> problems,
+      boolean mayBeIntact,
+      boolean hasUnreadable,
+      String notedLine,
+      long messages) {
+
+    /** Returns the first problem; empty if there is none. */
+    String problem() {
+      return problems.isEmpty() ? "" : problems.get(0);
+    }
+
+    /** Returns the words that follow "the ledger" if there is a problem. */
+    String verdict() {
+      return (mayBeIntact ? "cannot be verified: " : "is not intact: ")
+          + String.join("; ", problems);
+    }
 
     /** Returns sentences that say what the check of an intact ledger shows, and what it cannot. */
     List<String> checked() {
@@ -44,35 +60,36 @@ final class LedgerReader {
                 + ".");
       }
       sentences.add(
-          notedLine == 0
+          notedLine.isEmpty()
               ? "That cannot reveal a changed last line, a removed end or a rewritten file. For"
                   + " these, keep the last hash elsewhere, and pass it later as --last HASH."
-              : "Line %s has the hash in --last, so no line up to it was changed. Later lines may"
-                      .formatted(notedLine)
-                  + " have been changed or removed.");
+              : "The hash in --last is that of "
+                  + notedLine
+                  + ", so no line up to it was changed."
+                  + " Later lines may have been changed or removed.");
       return sentences;
     }
 
     List<String> cutShort() {
-      return proof.cutShort().stream()
-          .map(line -> "Line " + line + " " + Kind.CUT_SHORT.words() + ".")
+      return proof.cutShort().values().stream()
+          .map(line -> line + " " + Kind.CUT_SHORT.words())
           .toList();
     }
   }
 
   private static final int MAX_HELD_CHARACTERS = 12 * 1024 * 1024;
   private static final int MIN_LINE_LENGTH = 200;
+  private static final int MAX_FAULTS = 20;
 
   private final LedgerProof proof;
   private final @Nullable String notedHash;
   private final Consumer<List<LedgerMessage>> batches;
   private final Map<String, LedgerMessage> held = new LinkedHashMap<>();
+  private final Map<String, Fault> faults = new LinkedHashMap<>();
   private long heldCharacters;
   private String previousId = "";
-  private String unreadable = "";
-  private String contradiction = "";
   private int unreadableLines;
-  private long notedLine;
+  private String notedLine = "";
   private long messages;
 
   private LedgerReader(
@@ -98,29 +115,24 @@ final class LedgerReader {
     var reader = new LedgerReader(new LedgerProof(files.mayHaveLostOlder()), notedHash, older);
     files.read(reader::add);
     newest.accept(reader.release(0));
-    return new Findings(
-        reader.proof, reader.problem(), reader.unreadable, reader.notedLine, reader.messages);
+    return reader.findings();
   }
 
   /** Takes the next line, and returns false once so many are unreadable that the rest is moot. */
-  private boolean add(LedgerLine line) {
-    var found = proof.follow(line);
-    notedLine = !line.hash().isEmpty() && line.hash().equals(notedHash) ? proof.lines() : notedLine;
-    var entry =
-        line.kind() == Kind.ENTRY ? EntryShape.parse(line.text()) : Optional.<JsonNode>empty();
-    if (entry.isEmpty() && line.kind() == Kind.ENTRY) {
-      found = "line " + proof.lines() + " " + Kind.FOREIGN.words();
-    }
-    // The chain shows a change only at the next line, so the previous line's message is marked.
-    var suspect = previousId;
-    if (entry.isPresent()) {
-      hold(LedgerMessage.of(entry.get(), line.text()));
-    } else if (!found.isEmpty() && unreadableLines++ == 0) {
-      unreadable = found;
-    }
-    var marked = held.get(suspect.isEmpty() ? previousId : suspect);
-    if (marked != null && !found.isEmpty()) {
-      held.put(marked.id(), marked.marked(found));
+  private boolean add(LedgerLine line, String name) {
+    var found = proof.follow(line, name);
+    found.ifPresent(this::note);
+    // A line that does not match its hash shows only at the next line.
+    found.filter(fault -> !fault.line().equals(name)).ifPresent(fault -> mark(previousId, fault));
+    notedLine = line.hash().equals(notedHash) ? name : notedLine;
+    previousId = "";
+    if (line.kind() != Kind.ENTRY) {
+      found.ifPresent(this::noteUnreadable);
+    } else {
+      EntryShape.parse(line.text())
+          .ifPresentOrElse(
+              entry -> hold(LedgerMessage.of(entry, line.text()), name),
+              () -> noteUnreadable(new Fault(name, EntryShape.faultOf(line.text()))));
     }
     if (heldCharacters > MAX_HELD_CHARACTERS) {
       // Keep the newer half, since the outcomes of its messages may still follow.
@@ -129,13 +141,34 @@ final class LedgerReader {
     return unreadableLines < LedgerLine.MAX_OTHER_LINES;
   }
 
-  private void hold(LedgerMessage next) {
-    var first = held.get(next.id());
-    var merged = first == null ? next : first.merge(next);
-    heldCharacters += size(merged) - (first == null ? 0 : size(first));
-    held.put(next.id(), merged);
-    contradiction = contradiction.isEmpty() ? merged.problem() : contradiction;
+  private void note(Fault fault) {
+    if (faults.size() <= MAX_FAULTS) {
+      faults.putIfAbsent(fault.line(), fault);
+    }
+  }
+
+  private void noteUnreadable(Fault fault) {
+    note(fault);
+    unreadableLines++;
+  }
+
+  private void mark(String id, Fault fault) {
+    held.computeIfPresent(id, (same, kept) -> kept.marked(fault.toString()));
+  }
+
+  private void hold(LedgerMessage next, String line) {
     previousId = next.id();
+    var first = held.get(next.id());
+    var contradiction = first == null ? "" : first.contradiction(next);
+    if (contradiction.isEmpty()) {
+      var merged = first == null ? next : first.merge(next);
+      heldCharacters += size(merged) - (first == null ? 0 : size(first));
+      held.put(next.id(), merged);
+    } else {
+      var fault = new Fault(line, "contradicts message " + next.id() + ": " + contradiction);
+      note(fault);
+      mark(next.id(), fault);
+    }
   }
 
   private static long size(LedgerMessage kept) {
@@ -156,12 +189,21 @@ final class LedgerReader {
     return batch;
   }
 
-  private String problem() {
-    if (!proof.problem().isEmpty()) {
-      return proof.problem();
-    } else if (notedHash != null && notedLine == 0) {
-      return "no line has the hash in --last: the end was cut off or the ledger was replaced";
+  private Findings findings() {
+    var problems = new ArrayList<String>();
+    faults.values().stream().limit(MAX_FAULTS).map(Fault::toString).forEach(problems::add);
+    var lacksNoted = faults.isEmpty() && notedHash != null && notedLine.isEmpty();
+    var mayBeRotated = lacksNoted && proof.first() > 1;
+    if (faults.size() > MAX_FAULTS) {
+      problems.add("further lines have faults too");
+    } else if (faults.isEmpty() && proof.first() == 0) {
+      problems.add("it has no complete line");
+    } else if (lacksNoted) {
+      problems.add(
+          "no line has the hash in --last: "
+              + (mayBeRotated ? "rotation has deleted that line, " : "")
+              + "the end was cut off or the ledger was replaced");
     }
-    return unreadable.isEmpty() ? contradiction : unreadable;
+    return new Findings(proof, problems, mayBeRotated, unreadableLines > 0, notedLine, messages);
   }
 }

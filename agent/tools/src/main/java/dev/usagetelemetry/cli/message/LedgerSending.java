@@ -7,6 +7,7 @@ import dev.usagetelemetry.cli.Progress;
 import dev.usagetelemetry.consent.Consent;
 import dev.usagetelemetry.consent.ConsentState;
 import dev.usagetelemetry.debug.SwallowedErrors;
+import dev.usagetelemetry.ledger.DeliveryStatus;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.recognize.Profiles;
@@ -26,12 +27,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Sends the unsent messages of a ledger, for {@code ledger send}. A file next to the ledger records
- * the sent ids, so that no message is sent twice. This machine's opt-outs and policy apply, and so
+ * each request, so that no message is sent twice. This machine's opt-outs and policy apply, and so
  * does the server's policy on endpoints.
  */
 final class LedgerSending {
@@ -69,9 +68,13 @@ final class LedgerSending {
    *
    * @throws Command.Failed if this machine does not allow sending, as after an opt-out
    */
-  void send(List<LedgerMessage> messages) {
-    var record = new SentMessages(ledger, messages);
-    Predicate<LedgerMessage> isDue = kept -> kept.mayBeSent() && !record.has(kept);
+  void send(List<LedgerMessage> messages, AttemptsFile record) {
+    var earlier = new SentMessages(ledger, messages, record);
+    if (!earlier.problem().isEmpty()) {
+      throw new Command.Failed(earlier.problem());
+    }
+    Predicate<LedgerMessage> isDue =
+        kept -> kept.mayBeSent() && earlier.statusOf(kept) != DeliveryStatus.DELIVERED;
     // Send one server after the other, so that a pause splits the backlog of only one server.
     for (var ofServer : Backlog.byServer(messages)) {
       var server = UUID.randomUUID();
@@ -107,7 +110,7 @@ final class LedgerSending {
     return minutes == 1 ? "a minute" : minutes + " minutes";
   }
 
-  private void send(LedgerMessage kept, @Nullable UUID server, SentMessages record) {
+  private void send(LedgerMessage kept, @Nullable UUID server, AttemptsFile record) {
     // Pass the name of the message's set of fields, because an opt-in on this machine may cover
     // only one set.
     var consent = consentState.decideForRecorded(kept.profile(), kept.optOuts(), kept::fields);
@@ -121,14 +124,15 @@ final class LedgerSending {
         failed(kept, "the policy of its server allows only " + String.join(" or ", allowed));
         return;
       }
-      var leaving = permittedSections(kept.message(), granted).toString().getBytes(UTF_8);
-      var message = MessageCheck.read(leaving).toString();
+      var sections = kept.sections().stream().filter(granted.limits()::covers).toList();
+      var message =
+          MessageCheck.read(kept.messageWith(sections).toString().getBytes(UTF_8)).toString();
       var key = UUID.fromString(kept.id());
       var payload = Payload.of(settings, granted, kept.profile(), kept.time(), message, key);
-      record.begin(kept, granted.endpoint());
+      var begun = record.begin(kept, granted.endpoint(), sections);
       var outcome =
           transmission.send(granted, server == null ? payload : payload.inBacklogOf(server));
-      record.end(kept, granted.endpoint(), count(kept, outcome));
+      record.end(begun, count(kept, outcome));
     } catch (MessageCheck.NotAMessage forged) {
       failed(kept, "not a message from the agent: " + forged.getMessage());
     } catch (IllegalArgumentException forged) {
@@ -154,16 +158,6 @@ final class LedgerSending {
   private void failed(LedgerMessage kept, String why) {
     failed++;
     err.println(kept.id() + ": " + why);
-  }
-
-  private static JsonNode permittedSections(JsonNode message, Consent.Granted granted) {
-    var leaving = JsonNodeFactory.instance.objectNode();
-    for (var part : message.properties()) {
-      if (granted.limits().covers(part.getKey())) {
-        leaving.set(part.getKey(), part.getValue());
-      }
-    }
-    return leaving;
   }
 
   int sent() {

@@ -1,24 +1,19 @@
 package dev.usagetelemetry.cli.message;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
+import static dev.usagetelemetry.cli.message.Attempt.Sender.LEDGER_SEND;
+import static dev.usagetelemetry.ledger.DeliveryStatus.DELIVERED;
+import static dev.usagetelemetry.ledger.DeliveryStatus.POSSIBLY_LEFT;
 
-import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.file.NamedFile;
 import dev.usagetelemetry.file.Presence;
 import dev.usagetelemetry.file.StreamedFile;
 import dev.usagetelemetry.file.UnusableFile;
 import dev.usagetelemetry.ledger.DeliveryStatus;
 import dev.usagetelemetry.ledger.LedgerLine;
-import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.StringShape;
-import dev.usagetelemetry.schedule.CycleOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,161 +22,161 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What {@code ledger send} has done with some messages of a ledger, from two files next to it.
- * {@code LEDGER.sent} lists the ids of the delivered messages, one per line, and earlier releases
- * refuse anything else in it. {@code LEDGER.attempts} has a JSON line before and after each
- * request, so that a command that is killed leaves a trace.
+ * What {@code ledger send} has done with some messages of a ledger, from the {@link AttemptsFile}.
+ * A ledger may also have {@code FILE.sent}, which lists the ids of delivered messages, one per
+ * line. That file is read, but never written. A missing file means that nothing was done.
  */
 final class SentMessages {
 
   private static final String ATTEMPT_PREFIX = "{\"id\":\"";
-  private static final int MAX_HELD_BYTES = 16 * 1024 * 1024;
+  private static final String ANY_ID = "00000000-0000-4000-8000-000000000000";
 
   /** This is enough for 200,000 ids, and fits into a small heap. */
   private static final int MAX_BYTES_OF_IDS = 8 * 1024 * 1024;
 
-  private static final int BYTES_OF_AN_ATTEMPT = 200;
-
-  private final Path sentFile;
-  private final Path attemptsFile;
-  private final Set<String> wanted;
-  private final Set<String> sent = new HashSet<>();
-
-  /** For each message, the attempt that has come farthest at each endpoint. */
   private final Map<String, List<Attempt>> attempts = new HashMap<>();
 
-  /** The files whose last line lacks its line end, as after an editor or a power loss. */
-  private final Set<Path> unclosed = new HashSet<>();
+  /** The lines of {@code FILE.sent}: ids, and the starts of ids that a full disk has cut. */
+  private final Set<String> sent = new HashSet<>();
 
-  /** The last line that was read, if it was written before a request. */
-  private @Nullable JsonNode begun;
-
-  private long heldBytes;
+  private final List<String> cutShort = new ArrayList<>();
+  private final boolean keepsOnlyDeliveries;
+  private String problem = "";
 
   /**
-   * Reads what was done with these messages. A missing file means that nothing was done yet.
+   * Reads what was done with these messages.
    *
    * @param ledger the ledger's newest file
-   * @throws Command.Failed if a file has other content, since it is then unknown what has left
+   * @param locked null unless this command sends. It then needs only the deliveries, so that failed
+   *     attempts take no memory.
    */
-  SentMessages(Path ledger, List<LedgerMessage> messages) {
-    sentFile = ledger.resolveSibling(ledger.getFileName() + ".sent");
-    attemptsFile = ledger.resolveSibling(ledger.getFileName() + ".attempts");
-    wanted = messages.stream().map(LedgerMessage::id).collect(Collectors.toSet());
-    read(sentFile, this::readIds);
-    read(attemptsFile, this::readAttempts);
-    if (begun != null) {
-      keep(begun);
-    }
+  SentMessages(Path ledger, List<LedgerMessage> messages, @Nullable AttemptsFile locked) {
+    keepsOnlyDeliveries = locked != null;
+    messages.forEach(kept -> attempts.put(kept.id(), new ArrayList<>(0)));
+    read(ledger.resolveSibling(ledger.getFileName() + ".sent"), this::readIds);
+    read(AttemptsFile.beside(ledger), file -> readAttempts(file, locked));
   }
 
   private interface Reader {
-    void read() throws UnusableFile, IOException;
+    void read(Path file) throws IOException;
   }
 
-  private static void read(Path file, Reader reader) {
+  private void read(Path file, Reader reader) {
     try {
       if (Presence.of(file.toFile()) != Presence.NOT_THERE) {
-        reader.read();
+        reader.read(file);
       }
     } catch (UnusableFile unusable) {
-      throw new Command.Failed("the file " + file + " " + unusable.problem(), unusable);
+      problem = "the file " + file + " " + unusable.problem();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
   }
 
-  private void readIds() throws UnusableFile {
-    var text = NamedFile.text(sentFile.toFile(), MAX_BYTES_OF_IDS);
-    if (!text.lines().allMatch(id -> id.isBlank() || StringShape.UUID.fits(id.strip()))) {
-      throw new UnusableFile("contains something other than message ids");
-    }
-    text.lines().map(String::strip).filter(wanted::contains).forEach(sent::add);
-    if (!text.isEmpty() && !text.endsWith("\n")) {
-      unclosed.add(sentFile);
-    }
-  }
-
-  private void readAttempts() throws UnusableFile, IOException {
-    try (var in = StreamedFile.open(attemptsFile.toFile())) {
-      LedgerLine.read(
-          in,
-          line -> {
-            var text = line.text().replace("\uFEFF", "").trim();
-            if (line.kind() == LedgerLine.Kind.TOO_LONG || !(text.isEmpty() || readAttempt(text))) {
-              throw new Command.Failed(
-                  "the file "
-                      + attemptsFile
-                      + " contains something other than attempts of ledger send");
-            } else if (!line.isClosed()) {
-              unclosed.add(attemptsFile);
-            }
-            return true;
-          });
+  private void readIds(Path file) throws UnusableFile {
+    var lines = NamedFile.text(file.toFile(), MAX_BYTES_OF_IDS).lines().iterator();
+    for (var position = 1; lines.hasNext(); position++) {
+      // Unlike strip, trim also removes the zeros that a power loss leaves.
+      var id = lines.next().trim();
+      var rest = ANY_ID.substring(Math.min(id.length(), ANY_ID.length()));
+      if (!StringShape.UUID.fits(id + rest)) {
+        noteForeign(file, position, "message ids");
+      } else if (attempts.containsKey(id)) {
+        sent.add(id);
+      } else if (!id.isEmpty() && !rest.isEmpty()) {
+        noteCut(file, position);
+        sent.add(id);
+      }
     }
   }
 
-  private boolean readAttempt(String text) {
-    var line = EntryShape.parse(text).orElse(null);
-    if (line == null) {
-      var mayBeCutShort = text.startsWith(ATTEMPT_PREFIX) || ATTEMPT_PREFIX.startsWith(text);
-      return mayBeCutShort && !text.endsWith("}");
+  private void readAttempts(Path file, @Nullable AttemptsFile locked) throws IOException {
+    if (locked != null) {
+      LedgerLine.read(locked.content(), line -> readAttempt(file, line));
+      return;
     }
-    if (begun != null && !(line.has("outcome") && line.path("id").equals(begun.path("id")))) {
-      keep(begun);
+    try (var in = StreamedFile.open(file.toFile())) {
+      LedgerLine.read(in, line -> readAttempt(file, line));
     }
-    begun = line.has("outcome") ? null : line;
-    if (begun == null) {
-      keep(line);
+  }
+
+  private boolean readAttempt(Path file, LedgerLine line) {
+    var text = line.text().replace("\uFEFF", "").trim();
+    var parsed = EntryShape.parse(text);
+    var isStart = text.startsWith(ATTEMPT_PREFIX) || ATTEMPT_PREFIX.startsWith(text);
+    if (parsed.isPresent()) {
+      keep(parsed.get());
+    } else if (!isStart || text.endsWith("}") || line.kind() == LedgerLine.Kind.TOO_LONG) {
+      noteForeign(file, line.position(), "attempts of ledger send");
+      return false;
+    } else if (!text.isEmpty()) {
+      noteCut(file, line.position());
     }
     return true;
   }
 
+  private void noteForeign(Path file, long position, String expected) {
+    if (problem.isEmpty()) {
+      problem =
+          "line %s of %s contains something other than %s".formatted(position, file, expected);
+    }
+  }
+
+  private void noteCut(Path file, long position) {
+    if (cutShort.size() < LedgerLine.MAX_OTHER_LINES) {
+      cutShort.add("line " + position + " of " + file.getFileName() + " is not complete");
+    }
+  }
+
   private void keep(JsonNode line) {
-    var id = line.path("id").asString();
-    if (!wanted.contains(id)) {
+    var known = attempts.get(line.path("id").asString());
+    var status = DeliveryStatus.parse(line.path("delivery").asString("")).orElse(POSSIBLY_LEFT);
+    if (known == null || (keepsOnlyDeliveries && status != DELIVERED)) {
       return;
     }
+    // Interning saves memory, since many attempts have the same texts.
+    var sections =
+        line.path("sections").valueStream().map(each -> each.asString().intern()).toList();
     var next =
         new Attempt(
+            LEDGER_SEND,
             line.path("time").asString(),
-            line.path("endpoint").asString(""),
-            line.path("outcome").asString("unknown: the command ended first"),
-            DeliveryStatus.parse(line.path("delivery").asString(""))
-                .orElse(DeliveryStatus.POSSIBLY_LEFT));
-    var known = attempts.computeIfAbsent(id, first -> new ArrayList<>(1));
-    var same = known.stream().filter(each -> each.endpoint().equals(next.endpoint())).findAny();
-    if (same.isEmpty() || same.get().status().compareTo(next.status()) <= 0) {
-      same.ifPresent(known::remove);
-      known.add(next);
-      heldBytes += size(next) - same.map(SentMessages::size).orElse(0);
+            line.path("endpoint").asString("").intern(),
+            line.path("outcome").asString(Attempt.NO_OUTCOME).intern(),
+            status,
+            "",
+            line.has("sections") ? sections : null);
+    // An outcome replaces the line that was written before its request.
+    for (var i = known.size() - 1; i >= 0 && line.has("outcome"); i--) {
+      if (known.get(i).outcome().equals(Attempt.NO_OUTCOME)
+          && known.get(i).endpoint().equals(next.endpoint())) {
+        known.remove(i);
+        break;
+      }
     }
-    if (heldBytes > MAX_HELD_BYTES) {
-      throw new Command.Failed("the file " + attemptsFile + " lists too many endpoints");
-    }
+    known.add(next);
   }
 
-  private static int size(Attempt attempt) {
-    return BYTES_OF_AN_ATTEMPT + attempt.endpoint().length() + attempt.outcome().length();
-  }
-
-  boolean has(LedgerMessage kept) {
-    return sent.contains(kept.id());
-  }
-
-  /** Returns the attempt that has come farthest at each endpoint, the oldest first. */
+  /** Returns every attempt to send a message, the server's first. */
   List<Attempt> attemptsOf(LedgerMessage kept) {
-    var all = new ArrayList<>(attempts.getOrDefault(kept.id(), List.of()));
-    if (has(kept) && all.stream().noneMatch(each -> each.status() == DeliveryStatus.DELIVERED)) {
-      all.add(new Attempt("", "", "sent", DeliveryStatus.DELIVERED));
+    var id = kept.id();
+    var all = new ArrayList<>(attempts.getOrDefault(id, List.of()));
+    if (sent.contains(id)) {
+      if (all.stream().noneMatch(each -> each.status() == DELIVERED)) {
+        all.add(new Attempt(LEDGER_SEND, "", "", "sent", DELIVERED, "", null));
+      }
+    } else if (kept.mayBeSent()
+        && all.stream().noneMatch(Attempt::mayHaveLeft)
+        && IntStream.range(1, id.length()).anyMatch(end -> sent.contains(id.substring(0, end)))) {
+      var outcome = "unknown: an incomplete id of a sent message begins like this message's id";
+      all.add(new Attempt(LEDGER_SEND, "", "", outcome, POSSIBLY_LEFT, "", null));
     }
+    kept.attemptOfServer().ifPresent(first -> all.add(0, first));
     return all;
   }
 
@@ -192,34 +187,13 @@ final class SentMessages {
         .reduce(kept.status(), BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
-  /**
-   * Records that a request begins. It fails if either file cannot be written, because a message
-   * whose id cannot be recorded would be sent again.
-   */
-  void begin(LedgerMessage kept, Endpoint endpoint) throws IOException {
-    Files.writeString(sentFile, "", CREATE, APPEND);
-    append(attemptsFile, line(kept, endpoint).toString());
+  /** Returns a phrase for each truncated line in the two files. */
+  List<String> cutShort() {
+    return cutShort;
   }
 
-  void end(LedgerMessage kept, Endpoint endpoint, CycleOutcome outcome) throws IOException {
-    var status = DeliveryStatus.of(outcome);
-    if (status == DeliveryStatus.DELIVERED) {
-      append(sentFile, kept.id());
-    }
-    var line = line(kept, endpoint).put("outcome", outcome.toString());
-    append(attemptsFile, line.put("delivery", status.toString()).toString());
-  }
-
-  private static ObjectNode line(LedgerMessage kept, Endpoint endpoint) {
-    return JsonMapper.shared()
-        .createObjectNode()
-        .put("id", kept.id())
-        .put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
-        .put("profile", kept.profile())
-        .put("endpoint", endpoint.toString());
-  }
-
-  private void append(Path file, String line) throws IOException {
-    Files.writeString(file, (unclosed.remove(file) ? "\n" : "") + line + "\n", CREATE, APPEND);
+  /** Returns why it is unknown what {@code ledger send} has sent; empty if that is known. */
+  String problem() {
+    return problem;
   }
 }

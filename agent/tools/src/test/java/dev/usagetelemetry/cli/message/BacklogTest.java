@@ -126,6 +126,7 @@ class BacklogTest {
     var line = "{\"message\":" + message.replace('\'', '"') + "}";
     var id = UUID.randomUUID().toString();
     var second = time.truncatedTo(ChronoUnit.SECONDS);
-    ledger.add(new LedgerMessage(id, second, profile, line, "", DeliveryStatus.NEVER_LEFT, ""));
+    ledger.add(
+        new LedgerMessage(id, second, profile, line, "", second, DeliveryStatus.NEVER_LEFT, ""));
   }
 }

@@ -2,56 +2,30 @@ package dev.usagetelemetry.cli.message;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpServer;
 import dev.usagetelemetry.cli.Command;
-import dev.usagetelemetry.cli.CommandRun;
 import dev.usagetelemetry.ledger.Entry;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.settings.FakeProcess;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
-class LedgerCommandTest {
-
-  private static final Instant TIME = Instant.parse("2026-11-25T18:00:00Z");
-  private static final String NO_ENDPOINT = "not sent: no endpoint";
-  private static final String FAILED = "failed: status 500";
-
-  private static final String GRANTED =
-      "\"consent\":\"nobody has opted out\",\"endpoint\":\"https://vendor.example/\"";
-
-  private final List<Headers> requests = new CopyOnWriteArrayList<>();
-  private int port;
-
-  @TempDir Path folder;
+class LedgerCommandTest extends LedgerFixture {
 
   @Test
   void verify_accepts_an_intact_ledger_and_its_earlier_last_hash() throws Exception {
@@ -66,7 +40,7 @@ class LedgerCommandTest {
 
     append("3.0", "sent");
     assertThat(run("verify", "--last", last).exit()).isZero();
-    assertThat(run("view", "--last", last).out()).contains("Line 2 has the hash in --last");
+    assertThat(run("view", "--last", last).out()).contains("The hash in --last is that of line 2,");
   }
 
   @ParameterizedTest
@@ -75,9 +49,9 @@ class LedgerCommandTest {
       quoteCharacter = '~',
       textBlock =
           """
-          "3.0" | "3.1" | entry 3 was changed after entry 4 was written
-          "3.0" |       | entry 2 is followed by entry 4
-          "1.0" |       | entry 1 is missing: the first entry has number 2
+          "3.0" | "3.1" | line 3 does not match the hash that line 4 has of it
+          "3.0" |       | line 3 has entry 4, but follows entry 2
+          "1.0" |       | line 1 has entry 2, but entry 1 is missing; rotation may have moved it to a file that is not here
           "4.0" |       | no line has the hash in --last: the end was cut off or the ledger was replaced
           """)
   void verify_and_send_find_a_changed_or_missing_line(
@@ -165,23 +139,26 @@ class LedgerCommandTest {
     run("send", "--endpoint", url());
 
     assertThat(statuses()).containsExactly("delivered", "possibly left");
-    assertThat(run("view").out()).contains("<tr><td>" + url() + "</td><td>1</td><td>1</td></tr>");
+    assertThat(run("view").out())
+        .contains("<tr><td>" + url() + "</td><td>2</td><td>1</td><td>1</td></tr>");
   }
 
   @Test
   void a_sending_that_was_killed_may_have_left() throws Exception {
     append("1.0", NO_ENDPOINT);
     send(500);
-    var attempts = folder.resolve("ledger.json.attempts");
-    Files.writeString(attempts, Files.readAllLines(attempts).get(0) + "\n{\"id\":\"12");
+    Files.writeString(attempts(), Files.readAllLines(attempts()).get(0) + "\n{\"id\":\"12");
 
     assertThat(statuses()).containsExactly("possibly left");
     send();
-    assertThat(run("show").out()).contains("ledger send  sent, to " + url());
+    assertThat(run("show").out())
+        .containsSubsequence(
+            "possibly left (unknown: no outcome is recorded)",
+            "ledger send to " + url() + ": delivered (sent)");
   }
 
   @Test
-  void shows_what_an_earlier_release_has_sent() throws Exception {
+  void does_not_send_again_what_the_file_of_sent_ids_names() throws Exception {
     var id = UUID.randomUUID();
     append(id, "kafka", "{\"version\":\"1.0\"}", NO_ENDPOINT, List.of());
     Files.writeString(sentIds(), id + "\r\n");
@@ -215,7 +192,7 @@ class LedgerCommandTest {
       appendAfter(Duration.ofDays(day), "\"uptime\":\"" + day + ".01:00:00.0000001\"");
     }
     send();
-    Files.delete(sentIds());
+    Files.delete(attempts());
     send();
 
     var keys = fields("Idempotency-Key");
@@ -252,8 +229,7 @@ class LedgerCommandTest {
             """
             2026-11-25T18:00:00Z  kafka  possibly left
               Consent      nobody has opted out
-              Endpoint     https://vendor.example/
-              Server       failed: status 500
+              Attempt      2026-11-25T18:00:00Z, server to https://vendor.example/: possibly left (failed: status 500)
             {
               "version": "4.4.0"
             }
@@ -262,7 +238,7 @@ class LedgerCommandTest {
   }
 
   @Test
-  void view_shows_changes_and_escapes_html() throws Exception {
+  void view_escapes_html_and_claims_no_change_between_messages() throws Exception {
     append(UUID.randomUUID(), "kafka", "{\"topics\":{\"count\":3}}", "sent", List.of());
     write(
         TIME.plusSeconds(60),
@@ -272,9 +248,9 @@ class LedgerCommandTest {
 
     assertThat(run("view").out())
         .contains(
-            "<tr><td><a href=\"#2026-11-25\">2026-11-25</a></td><td>1</td><td>1</td><td>0</td></tr>")
+            "<tr><td><a href=\"#2026-11-25\">2026-11-25</a></td><td>2</td><td>1</td><td>1</td><td>0</td></tr>")
         .contains("<dd>failed: &lt;b&gt;</dd>")
-        .contains("<code>topics.count</code> 3 &rarr; 4.")
+        .doesNotContain("Changed since", "changes since", "&rarr;")
         .contains("<code>topics.<wbr>count</code></td><td>");
 
     Files.writeString(file(), Files.readString(file()).replace("\"count\":3", "\"count\":5"));
@@ -292,10 +268,11 @@ class LedgerCommandTest {
     assertThat(send().received()).isEmpty();
 
     // An editor may have removed the last line break.
-    Files.writeString(sentIds(), Files.readString(sentIds()).strip());
+    Files.writeString(attempts(), Files.readString(attempts()).strip());
     append("5.0", FAILED);
     assertThat(send().received()).containsExactly("5.0");
-    assertThat(Files.readAllLines(sentIds())).hasSize(3);
+    assertThat(Files.readAllLines(attempts())).hasSize(6);
+    assertThat(folder.toFile().list()).containsOnly("ledger.json", "ledger.json.attempts");
   }
 
   @Test
@@ -322,8 +299,8 @@ class LedgerCommandTest {
     Files.writeString(file(), whole.substring(0, whole.length() - 60));
     append("3.0", FAILED);
 
-    assertThat(run("verify").out()).contains("\nLine 2 was cut short while it was written.\n");
-    assertThat(run("show").err()).isEqualTo("Line 2 was cut short while it was written.\n");
+    assertThat(run("verify").out()).contains("\nWarning: line 2 is not a complete entry\n");
+    assertThat(run("show").err()).isEqualTo("Warning: line 2 is not a complete entry\n");
     assertThat(send().received()).containsExactly("1.0", "3.0");
   }
 
@@ -336,7 +313,7 @@ class LedgerCommandTest {
     var sent = send();
     assertThat(sent.received()).isEmpty();
     assertThat(sent.run().err())
-        .endsWith("the lines of message " + id + " disagree: it already had an outcome\n");
+        .endsWith("line 2 contradicts message " + id + ": it already had an outcome\n");
     assertThat(run("verify").exit()).isEqualTo(1);
   }
 
@@ -396,12 +373,17 @@ class LedgerCommandTest {
             process,
             new PrintWriter(OutputStream.nullOutputStream(), true, UTF_8));
 
-    assertThatExceptionOfType(Command.Failed.class)
-        .isThrownBy(() -> LedgerReader.read(files, null, sending::send, sending::send))
-        .withMessage(
-            "not sent, since you have opted out by setting the environment variable "
-                + variable
-                + " on this machine");
+    try (var attempts = new AttemptsFile(file())) {
+      assertThatExceptionOfType(Command.Failed.class)
+          .isThrownBy(
+              () ->
+                  LedgerReader.read(
+                      files, null, older -> {}, newest -> sending.send(newest, attempts)))
+          .withMessage(
+              "not sent, since you have opted out by setting the environment variable "
+                  + variable
+                  + " on this machine");
+    }
   }
 
   @ParameterizedTest
@@ -414,6 +396,7 @@ class LedgerCommandTest {
         "\"message\":{\"\u009b2J\":1}",
         "\"profile\":{}",
         "\"outcome\":{}",
+        "\"service\":{}",
         "\"optOuts\":\"NONE\"",
         "\"time\":\"today\"",
         "\"id\":\"1\"",
@@ -425,10 +408,11 @@ class LedgerCommandTest {
     Files.writeString(file(), forged);
 
     for (var command : List.of("verify", "show", "send")) {
-      var endpoint = command.equals("send") ? "--endpoint=http://127.0.0.1:1/" : "--json";
-      assertThat(run(command, endpoint))
-          .as(command)
-          .isEqualTo(new CommandRun(1, "", "ledger: line 1 is not a line of a ledger\n"));
+      var result = run(command, "--endpoint=http://127.0.0.1:1/");
+      assertThat(result.exit()).as(command).isEqualTo(1);
+      assertThat(result.out() + result.err())
+          .hasLineCount(1)
+          .endsWith("ledger is not intact: line 1 is not a line of a ledger\n");
     }
     assertThat(run("view").out()).contains("not intact: line 1 is not a line of a ledger");
   }
@@ -440,121 +424,6 @@ class LedgerCommandTest {
     var text = Files.readString(file()).replaceFirst(part, "\u00E9");
     Files.writeString(file(), text, ISO_8859_1);
     assertThat(run("verify").out()).isEqualTo("The ledger is not intact: line 1 " + problem + "\n");
-    assertThat(run("show").err()).isEqualTo("ledger: line 1 " + problem + "\n");
-  }
-
-  /** What the endpoint has received, by version, and what the command has printed. */
-  private record Sent(List<String> received, CommandRun run) {}
-
-  /** Sends to an endpoint with these answers, the last of which is 204 for all further ones. */
-  private Sent send(Integer... answers) throws Exception {
-    var received = new ArrayList<String>();
-    var left = new ArrayDeque<>(List.of(answers));
-    var endpoint =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-    port = endpoint.getAddress().getPort();
-    endpoint.createContext(
-        "/",
-        exchange -> {
-          try (exchange) {
-            var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-            requests.add(exchange.getRequestHeaders());
-            var status = left.isEmpty() ? 204 : left.remove();
-            if (status == 204) {
-              received.add(body.replaceAll("\\{\"version\":\"(.*?)\".*", "$1"));
-            } else if (status == 429) {
-              exchange.getResponseHeaders().add("Retry-After", "600");
-            }
-            exchange.sendResponseHeaders(status, -1);
-          }
-        });
-    endpoint.start();
-    try {
-      return new Sent(received, run("send", "--endpoint", url()));
-    } finally {
-      endpoint.stop(0);
-    }
-  }
-
-  private void append(String version, String outcome) throws Exception {
-    var message = "{\"version\":\"" + version + "\"}";
-    append(UUID.randomUUID(), "kafka", message, outcome, List.of("KAFKA_TELEMETRY_OPTOUT"));
-  }
-
-  private void append(
-      UUID id,
-      String profile,
-      @Nullable String message,
-      @Nullable String outcome,
-      List<String> optOuts)
-      throws Exception {
-    var parts = JsonMapper.shared().createObjectNode();
-    optOuts.forEach(parts.putArray("optOuts")::add);
-    if (outcome != null) {
-      parts.put("outcome", outcome);
-    }
-    var others = parts.toString().replaceAll("^\\{|}$", "");
-    write(id, profile, (message == null ? "" : "\"message\":" + message + ",") + others);
-  }
-
-  private void appendAfter(Duration time, String fields) throws Exception {
-    var parts = "\"message\":{" + fields + "},\"outcome\":\"" + NO_ENDPOINT + "\"";
-    write(TIME.plus(time), UUID.randomUUID(), "kafka", parts);
-  }
-
-  private void write(UUID id, String profile, String parts) throws Exception {
-    write(TIME, id, profile, parts);
-  }
-
-  /** Appends a line as release 1.6.1 does. It reuses the number of a truncated line. */
-  private void write(Instant time, UUID id, String profile, String parts) throws Exception {
-    var text = Files.exists(file()) ? Files.readString(file()) : "";
-    var before =
-        text.lines().map(Entry::hash).reduce(Entry.NO_PREVIOUS_HASH, (older, last) -> last);
-    var number = text.lines().filter(line -> line.endsWith("}")).count() + 1;
-    var line =
-        "{\"n\":%s,\"time\":\"%s\",\"id\":\"%s\",\"profile\":\"%s\",%s,\"before\":\"%s\"}"
-            .formatted(number, time, id, profile, parts, before);
-    var start = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
-    Files.writeString(file(), start + line + "\n", CREATE, APPEND);
-  }
-
-  private List<String> statuses() {
-    return run("show", "--json")
-        .out()
-        .lines()
-        .map(line -> JsonMapper.shared().readTree(line).path("delivery").asString())
-        .toList();
-  }
-
-  /** Returns a header field of each request so far; an empty string where it was missing. */
-  private List<String> fields(String name) {
-    return requests.stream().map(each -> each.getOrDefault(name, List.of("")).get(0)).toList();
-  }
-
-  /** Finds a port on which nobody listens, and which {@link #send} then uses. */
-  private int closedPort() throws Exception {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-      return port;
-    }
-  }
-
-  private String url() {
-    return "http://127.0.0.1:" + port + "/";
-  }
-
-  private Path sentIds() {
-    return folder.resolve("ledger.json.sent");
-  }
-
-  private Path file() {
-    return folder.resolve("ledger.json");
-  }
-
-  private CommandRun run(String action, Object... options) {
-    var words = new ArrayList<Object>(List.of("ledger", action, file()));
-    words.addAll(List.of(options));
-    return CommandRun.of(words.toArray());
+    assertThat(run("show").err()).isEqualTo("The ledger is not intact: line 1 " + problem + "\n");
   }
 }
