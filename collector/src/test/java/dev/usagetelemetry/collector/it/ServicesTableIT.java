@@ -146,15 +146,14 @@ class ServicesTableIT {
   }
 
   @Test
-  void advisories_are_grouped_by_what_to_upgrade_and_a_new_search_begins_at_the_top()
-      throws Exception {
+  void advisories_are_grouped_by_their_part_and_a_new_search_begins_at_the_top() throws Exception {
     tab.click("#services summary", "left");
 
     tab.expect(
         "document.querySelector('.findings')?.innerText.replace(/\\s+/g, ' ').trim()",
-        "Log4j 2.14.1: upgrade to 2.15.0"
+        "Log4j 2.14.1: 2.15.0 fixes it"
             + " critical SHOP-2026-1 Runs <b>code</b> log4j-core fixed in 2.15.0"
-            + " Apache Tomcat 9.0.83: upgrade to 9.0.100"
+            + " Apache Tomcat 9.0.83: 9.0.100 fixes all 2"
             + " high CVE-2026-11 tomcat-embed-core fixed in 9.0.99"
             + " low CVE-2026-12 tomcat-embed-core fixed in 9.0.100");
     tab.expect(
@@ -185,11 +184,26 @@ class ServicesTableIT {
     tab.click("#services .controls a", "left");
     assertThat(
             savedRows(
-                "Java, severity, advisories, critical, low, \"upgrade to\", support, silent, Log4j",
+                "Java, severity, advisories, critical, low, \"fixed in\", support, silent, Log4j",
                 "service IN ('billing', 'search')"))
         .isEqualTo(
             "[[11, critical, 3, 1, 1, Log4j 2.15.0, Apache Tomcat 9.0.100, ended, false, 2.14.1],"
                 + " [17, not checked, null, null, null, null, unknown, false, 2.24.3]]");
+  }
+
+  @Test
+  void a_products_version_is_also_in_the_column_of_its_name(@TempDir Path own) throws Exception {
+    try (var collector = RunningCollector.start(own.resolve("data"), "--own-fleet")) {
+      post(collector, "inside", 17, "10.1.9", "2.24.3");
+      var alone = "{\"version\": \"9.0.83\", \"uptime\": \"01:00:00\"}".getBytes(UTF_8);
+      collector.post("tomcat", alone, "Usage-Telemetry-Service", "alone");
+      tab.load(Files.writeString(own.resolve("index.html"), collector.get("/")).toUri().toString());
+    }
+    tab.evaluate("addEventListener('click', event => event.preventDefault())");
+    tab.click("#services .controls a", "left");
+
+    assertThat(savedRows("service, \"Apache Tomcat\""))
+        .contains("[alone, 9.0.83]", "[inside, 10.1.9]");
   }
 
   private static String savedRows(String columns) throws Exception {

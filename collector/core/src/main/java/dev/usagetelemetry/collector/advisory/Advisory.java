@@ -4,6 +4,7 @@ import dev.usagetelemetry.version.PlacedVersion;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,16 @@ public record Advisory(
     return unclear.isEmpty();
   }
 
+  boolean affects(PlacedVersion version) {
+    return ranges.stream().anyMatch(range -> range.contains(version));
+  }
+
+  /** Returns the lowest fix after a version, which may be in a later release line. */
+  Optional<PlacedVersion> fixAfter(PlacedVersion version) {
+    return fixes().stream().filter(version::isBefore).findFirst();
+  }
+
+  /** Returns the fixed versions, oldest first. None is in a range, since ranges are disjoint. */
   public List<PlacedVersion> fixes() {
     return ranges.stream()
         .flatMap(range -> Stream.ofNullable(range.end()))

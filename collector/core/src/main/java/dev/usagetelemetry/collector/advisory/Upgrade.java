@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.advisory;
 
 import dev.usagetelemetry.version.PlacedVersion;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,45 +22,45 @@ public record Upgrade(@Nullable PlacedVersion target, List<Finding> findings) {
   public record Finding(Advisory advisory, @Nullable PlacedVersion fix, boolean isSolved) {}
 
   /**
-   * Finds the lowest later version that has no advisory with a known fix. The highest fix of the
+   * Finds the lowest later fix that has no advisory with a known fix. The highest fix of the
    * running version's advisories is not enough, because that version may have advisories itself.
    *
    * @param all all advisories of the software
    */
   public static Upgrade of(NodeRisk.Part part, List<Advisory> all) {
     var running = PlacedVersion.ofServer(part.running().version());
-    var target = running.flatMap(version -> highestFix(part.advisories(), version));
-    for (var next = target; next.isPresent(); next = highestFix(all, next.get())) {
-      target = next;
-    }
-    var to = target;
+    var target =
+        running
+            .filter(
+                version ->
+                    part.advisories().stream().anyMatch(each -> each.fixAfter(version).isPresent()))
+            .flatMap(version -> target(version, all));
     return new Upgrade(
-        to.orElse(null),
+        target.orElse(null),
         part.advisories().stream()
             .map(
                 each ->
                     new Finding(
                         each,
-                        running.flatMap(version -> fix(each, version)).orElse(null),
-                        to.isPresent() && isFreeOf(each, to.get())))
+                        running.flatMap(each::fixAfter).orElse(null),
+                        target.filter(version -> isFreeOf(each, version)).isPresent()))
             .toList());
   }
 
+  private static Optional<PlacedVersion> target(PlacedVersion running, List<Advisory> all) {
+    return all.stream()
+        .flatMap(each -> each.fixes().stream())
+        .filter(running::isBefore)
+        .sorted()
+        .distinct()
+        .filter(
+            fix ->
+                all.stream().noneMatch(each -> each.affects(fix) && each.fixAfter(fix).isPresent()))
+        .findFirst();
+  }
+
   private static boolean isFreeOf(Advisory advisory, PlacedVersion version) {
-    return advisory.ranges().stream().noneMatch(range -> range.contains(version))
+    return !advisory.affects(version)
         && advisory.unclear().stream().noneMatch(range -> range.contains(version));
-  }
-
-  private static Optional<PlacedVersion> highestFix(List<Advisory> all, PlacedVersion version) {
-    return all.stream().flatMap(each -> fix(each, version).stream()).max(Comparator.naturalOrder());
-  }
-
-  private static Optional<PlacedVersion> fix(Advisory advisory, PlacedVersion version) {
-    return advisory.ranges().stream()
-        .filter(range -> range.contains(version))
-        .findFirst()
-        .map(VersionRange::end)
-        .filter(end -> end.kind() == VersionRange.Kind.FIXED)
-        .map(VersionRange.End::version);
   }
 }
