@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.losses.DayNotes;
 import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.KeptSchemas;
@@ -24,6 +25,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -121,6 +123,9 @@ final class PublishCommand implements Callable<Integer> {
     var notices = ReleaseOptions.notices(policy.catalog(), chosen).files();
     Publication.write(figures, chosen, known.ids(), policy.withServices(), notices, to);
     System.out.println("Wrote " + to.resolve("index.html"));
+    Optional.ofNullable(data)
+        .flatMap(DayNotes::missingToday)
+        .ifPresent(note -> spec.commandLine().getErr().println("publish: " + note.words()));
     if (figures.products().isEmpty()) {
       spec.commandLine().getErr().println("publish: the page is empty: " + whyEmpty(policy));
     }
@@ -130,7 +135,7 @@ final class PublishCommand implements Callable<Integer> {
 
   private static String whyEmpty(PublicationPolicy policy) {
     return policy.threshold().hidesNothing()
-        ? "no message was read. For your own product, give --schema. To read today's messages, stop the collector first"
+        ? "no message was read. For your own product, give --schema"
         : "no product has had %s active installations (--min-group) on days that are over in UTC"
             .formatted(policy.threshold().minGroup());
   }

@@ -125,17 +125,21 @@ final class QueryCommand implements Callable<Integer> {
     return new Archive(messages, products)
         .read(
             today,
+            policy.threshold().hidesNothing(),
             null,
-            files ->
-                hidesLabels
-                    ? ServiceColumns.hiddenFrom(reading, only(files, products), messages.scratch())
-                    : reading.of(only(files, products)));
+            files -> {
+              DayNotes.missingToday(messages)
+                  .ifPresent(note -> spec.commandLine().getErr().println("query: " + note.words()));
+              return hidesLabels
+                  ? ServiceColumns.hiddenFrom(reading, only(files, products), messages.scratch())
+                  : reading.of(only(files, products));
+            });
   }
 
   private Map<String, List<Path>> only(Map<String, List<Path>> files, Products products) {
     if (files.isEmpty()) {
       throw new IllegalArgumentException(
-          "there are no messages yet that it can read. For your own product, give --schema. To read today's messages, stop the collector first");
+          "there are no messages yet that it can read. For your own product, give --schema");
     }
     if (product == null) {
       return files;

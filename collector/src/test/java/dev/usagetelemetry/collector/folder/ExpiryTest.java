@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpiryTest {
 
   private static final LocalDate TODAY = LocalDate.of(2026, 11, 27);
-  private static final Period KEEP = Period.ofDays(90);
+  private static final Period KEEP = Period.ofDays(91);
 
   private DataFolder data;
   private Expiry expiry;
@@ -39,13 +39,23 @@ class ExpiryTest {
     return data.packedDays("kafka").size();
   }
 
+  /** The 26th began less than two days before any moment of the 27th, and the 25th did not. */
+  @Test
+  @ExpectedWarnings("89 days from 2026-08-29 to 2026-11-25 are older than --keep")
+  void a_day_goes_once_its_beginning_is_older_than_the_period() throws IOException {
+    leftAfter(0, TODAY, Period.ofDays(2));
+    leftAfter(60, TODAY, Period.ofDays(2));
+
+    assertThat(data.packedDays("kafka")).containsExactly(LocalDate.of(2026, 11, 26));
+  }
+
   @Test
   @ExpectedWarnings("76 days from 2026-09-03 to 2026-11-17 are older than --keep")
   void a_few_days_go_at_once_and_many_after_an_hour() throws IOException {
-    assertThat(leftAfter(0, TODAY, Period.ofDays(85))).isEqualTo(85);
-    assertThat(leftAfter(0, TODAY, Period.ofDays(9))).isEqualTo(85);
-    assertThat(leftAfter(59, TODAY, Period.ofDays(9))).isEqualTo(85);
-    assertThat(leftAfter(1, TODAY, Period.ofDays(9))).isEqualTo(9);
+    assertThat(leftAfter(0, TODAY, Period.ofDays(86))).isEqualTo(85);
+    assertThat(leftAfter(0, TODAY, Period.ofDays(10))).isEqualTo(85);
+    assertThat(leftAfter(59, TODAY, Period.ofDays(10))).isEqualTo(85);
+    assertThat(leftAfter(1, TODAY, Period.ofDays(10))).isEqualTo(9);
   }
 
   @Test

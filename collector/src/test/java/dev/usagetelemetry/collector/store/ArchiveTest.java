@@ -43,7 +43,7 @@ class ArchiveTest {
       Files.writeString(folder.resolve(day + ".duckdb.wal"), "damaged");
     }
 
-    new Archive(data, BUILT_IN).tidy(TODAY, Period.ofDays(2));
+    new Archive(data, BUILT_IN).tidy(TODAY, Period.ofDays(3));
 
     var kept = List.of(TODAY.minusDays(2), TODAY.minusDays(1));
     assertThat(data.packedDays("kafka")).isEqualTo(kept);

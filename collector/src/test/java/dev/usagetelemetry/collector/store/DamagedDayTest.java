@@ -134,9 +134,9 @@ class DamagedDayTest {
 
     Files.delete(file);
     var archive = new Archive(data, BUILT_IN);
-    archive.tidy(DAY.plusDays(2), Period.ofDays(2));
+    archive.tidy(DAY.plusDays(2), Period.ofDays(3));
     assertThat(data.damagedDays()).isNotEmpty();
-    archive.tidy(DAY.plusDays(3), Period.ofDays(2));
+    archive.tidy(DAY.plusDays(3), Period.ofDays(3));
     assertThat(data.damagedDays()).isEmpty();
   }
 

@@ -52,6 +52,7 @@ public final class DataFolder {
   private final FolderLock filesLock;
   private final FolderLock writingLock;
   private volatile List<LocalDate> skipped = List.of();
+  private volatile boolean lacksToday;
 
   private DataFolder(Path root, @Nullable Scratch temporary) {
     this.isReadOnly = temporary == null;
@@ -187,6 +188,15 @@ public final class DataFolder {
   /** Records the days whose DuckDB file the current read could not open, for {@link #gaps}. */
   public void skipped(List<LocalDate> days) {
     skipped = List.copyOf(days);
+  }
+
+  /** Records whether the current read lacks today, because another process holds its file. */
+  public void lacksToday(boolean isMissing) {
+    lacksToday = isMissing;
+  }
+
+  public boolean lacksToday() {
+    return lacksToday;
   }
 
   /**

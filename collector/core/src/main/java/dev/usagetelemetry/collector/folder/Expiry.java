@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes days that are older than the retention period. If many expire at once, the period or the
- * system clock may be wrong, so it warns first and waits for an hour on a monotonic clock.
+ * Removes days whose beginning is older than the retention period. If many expire at once, the
+ * period or the system clock may be wrong, so it warns first and waits for an hour on a monotonic
+ * clock.
  */
 public final class Expiry {
 
@@ -41,13 +42,13 @@ public final class Expiry {
   }
 
   /**
-   * Removes the days before {@code today} minus {@code keep}. If they are many or long overdue, it
-   * warns first, and leaves them to a call at least an hour later.
+   * Removes the days up to and including {@code today} minus {@code keep}. If they are many or long
+   * overdue, it warns first, and leaves them to a call at least an hour later.
    */
   public void remove(LocalDate today, Period keep) throws IOException {
     makeRoom(data, today, keep);
     var now = nanoTime.getAsLong();
-    var oldest = today.minus(keep);
+    var oldest = today.minus(keep).plusDays(1);
     var due = data.days().headSet(oldest, false);
     if (now - announcedAt >= HOUR) {
       remove(data, due.stream().filter(announced::contains).toList());
@@ -96,7 +97,7 @@ public final class Expiry {
     var lastPacked = data.packedDays().lower(today);
     if (lastPacked != null) {
       var days =
-          data.days().headSet(lastPacked.plusDays(1).minus(keep)).stream()
+          data.days().headSet(lastPacked.plusDays(1).minus(keep), true).stream()
               .limit(MAX_DAYS_WITHOUT_DELAY)
               .toList();
       if (!days.isEmpty()) {

@@ -26,14 +26,16 @@ record PageNotes(List<Note> notes, List<String> above) {
   }
 
   /**
-   * Returns the notes about unreadable days and days in the future. They stand at the top of the
-   * page, because a product whose only day is damaged has no section.
+   * Returns the notes about unreadable or missing days, and days in the future. They stand at the
+   * top of the page, because a product whose only day is damaged has no section.
    */
   static List<String> gaps(Figures figures) {
     return new PageNotes(figures.notes(), List.of())
         .words(
             note ->
-                note.cause() == Note.Cause.DAMAGED_DAYS || note.cause() == Note.Cause.FUTURE_DAYS);
+                note.cause() == Note.Cause.DAMAGED_DAYS
+                    || note.cause() == Note.Cause.FUTURE_DAYS
+                    || note.cause() == Note.Cause.TODAY_MISSING);
   }
 
   /**

@@ -39,6 +39,8 @@ public final class Archive {
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
+  private static final int COPY_ATTEMPTS = 5;
+
   private final DataFolder data;
   private final DamagedFiles damaged;
 
@@ -79,6 +81,11 @@ public final class Archive {
   synchronized void tidy(LocalDate today, Period keep, DayWriter store) throws IOException {
     var lock = data.filesLock().share();
     try (lock) {
+      var expiring = today.minus(keep);
+      if (expiring.equals(today.minusDays(1)) && data.openDays().contains(expiring)) {
+        // Packing closes the day's file, and keeps the place in the topic that this file holds.
+        pack(expiring, store);
+      }
       // Remove expired days first, so that a failing conversion to Parquet cannot prevent their
       // removal.
       expiry.remove(today, keep);
@@ -118,7 +125,7 @@ public final class Archive {
    * that are still in DuckDB files. A damaged day is left out, and {@link DataFolder#gaps} lists
    * it.
    *
-   * @param today the current day, which is left out if another process is writing its file
+   * @param today the current day, whose file is copied if another process is writing it
    * @param store this process's writer, or null if this process stores no messages
    * @throws DiskFull if there is no room for a copy, because figures without that day would look
    *     complete
@@ -169,6 +176,7 @@ public final class Archive {
       throws IOException, InterruptedException {
     var open = new TreeMap<String, List<Path>>();
     var skipped = new ArrayList<LocalDate>();
+    data.lacksToday(false);
     for (var day : data.openDays()) {
       try (var connection = withToday || day.isBefore(today) ? connect(day, today, store) : null) {
         if (connection != null) {
@@ -196,11 +204,11 @@ public final class Archive {
    * Opens a day's DuckDB file for reading. If another process holds a past day's file, it waits,
    * because a page without that day would look complete.
    *
-   * @return null if the file is gone, or if another process holds it and the day is not over
+   * @return null if the file is gone, or if another process holds it, the day is not over, and the
+   *     file cannot be copied
    */
   @Nullable Connection connect(LocalDate day, LocalDate today, @Nullable DayWriter store)
       throws IOException, SQLException, InterruptedException {
-    var timeout = day.isBefore(today) ? CLOSE_TIMEOUT : Duration.ZERO;
     var began = System.nanoTime();
     while (Files.exists(data.openDay(day))) {
       try {
@@ -208,17 +216,34 @@ public final class Archive {
             ? DayFile.read(data.openDay(day), data.scratch())
             : store.connect(day, today);
       } catch (SQLException failure) {
-        if (!Files.exists(data.openDay(day)) || (DayFile.isInUse(failure) && timeout.isZero())) {
+        if (!Files.exists(data.openDay(day))) {
           return null;
         } else if (!DayFile.isInUse(failure)) {
           throw failure;
-        } else if (System.nanoTime() - began > timeout.toNanos()) {
+        } else if (!day.isBefore(today)) {
+          return copyInUse(day);
+        } else if (System.nanoTime() - began > CLOSE_TIMEOUT.toNanos()) {
           throw new IOException(day + " is still being written by another process", failure);
         }
       }
       Thread.sleep(RETRY_PAUSE.toMillis());
     }
     return null;
+  }
+
+  /** Returns null if no copy succeeds. Windows lets nobody read a file that DuckDB writes. */
+  private @Nullable Connection copyInUse(LocalDate day) throws InterruptedException {
+    for (var attempt = 1; ; attempt++) {
+      try {
+        return DayFile.readCopy(data.openDay(day), data.scratch());
+      } catch (IOException | SQLException changedOrLocked) {
+        if (attempt == COPY_ATTEMPTS) {
+          data.lacksToday(true);
+          return null;
+        }
+      }
+      Thread.sleep(RETRY_PAUSE.toMillis());
+    }
   }
 
   private static String firstLine(SQLException failure) {

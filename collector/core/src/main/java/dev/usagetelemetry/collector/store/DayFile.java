@@ -91,6 +91,7 @@ public final class DayFile {
       if (!STALE_LOG.matcher(text).find() && !DAMAGED_ENTRY.matcher(text).find()) {
         throw failure;
       }
+      LOG.warn("{} is damaged. The rest of it is read, and it stays as it is", log(file));
       try {
         return readCopy(file, spill);
       } catch (IOException uncopied) {
@@ -99,12 +100,22 @@ public final class DayFile {
     }
   }
 
-  private static DuckDBConnection readCopy(Path file, Path spill) throws IOException, SQLException {
-    var folder = Files.createTempDirectory(spill, "repaired");
+  /**
+   * Opens a temporary copy of a DuckDB file and its logs, which another process may be writing.
+   * They fit together if the file itself is the same after all are copied.
+   */
+  static DuckDBConnection readCopy(Path file, Path spill) throws IOException, SQLException {
+    var folder = Files.createTempDirectory(spill, "copy");
     try {
       var copy = Files.copy(file, folder.resolve(file.getFileName()));
-      Files.copy(log(file), log(copy));
-      LOG.warn("{} is damaged. The rest of it is read, and it stays as it is", log(file));
+      try (var logs = Files.newDirectoryStream(file.getParent(), log(copy).getFileName() + "*")) {
+        for (var log : logs) {
+          Files.copy(log, folder.resolve(log.getFileName()));
+        }
+      }
+      if (Files.mismatch(file, copy) >= 0) {
+        throw new IOException(file + " has changed while it was copied");
+      }
       return repairing(copy, Level.DEBUG, () -> DuckDb.readOnly(copy, spill));
     } finally {
       // On Unix, DuckDB can go on reading the deleted copy. On Windows, the removal fails, and the

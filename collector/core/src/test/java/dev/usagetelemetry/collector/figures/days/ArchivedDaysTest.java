@@ -58,11 +58,11 @@ class ArchivedDaysTest {
     Files.setLastModifiedTime(Files.write(packed, new byte[(int) Files.size(packed)]), written);
     assertThat(Page.json(figures(product, 1))).as("without a look into the file").isEqualTo(second);
 
-    archive.tidy(JobMq.TODAY, Period.ofDays(199));
+    archive.tidy(JobMq.TODAY, Period.ofDays(200));
     assertThat(summary).doesNotExist();
 
     Files.delete(folder.resolve("job-mq/" + LAST + ".parquet"));
-    archive.tidy(JobMq.TODAY, Period.ofDays(199));
+    archive.tidy(JobMq.TODAY, Period.ofDays(200));
     assertThat(summary.getParent()).as("after a day was removed by hand").isEmptyDirectory();
   }
 
