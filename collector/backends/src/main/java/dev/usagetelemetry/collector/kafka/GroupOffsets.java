@@ -34,8 +34,8 @@ final class GroupOffsets {
   private static final Logger LOG = LoggerFactory.getLogger(TopicReader.class);
 
   /**
-   * The first line of the metadata that a data folder adds to its Kafka commits. Releases up to
-   * 1.1.0 added none.
+   * The first line of the metadata that a data folder adds to its Kafka commits. A commit without
+   * it comes from a folder that keeps no offsets.
    */
   private static final String FORMAT = "usage-telemetry 1";
 

@@ -40,8 +40,8 @@ public final class DocumentReader {
 
   /**
    * The query for the next page of a day's documents, sorted by node and Kafka offset. A document
-   * never moves in this order, so paging needs no snapshot. Documents written by releases up to
-   * 1.1.0 have no offset, and come first.
+   * never moves in this order, so paging needs no snapshot. Documents that were stored without an
+   * offset come first.
    */
   private static final String NEXT_PAGE =
       """

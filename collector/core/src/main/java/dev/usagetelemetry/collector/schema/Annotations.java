@@ -9,8 +9,9 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A schema's metadata for which JSON Schema has no keyword, such as a field's unit. It is stored as
- * constants in {@code $defs}, or in schemas up to 1.0.0-rc.2 as {@code key=value} pairs in {@code
- * $comment}. Unknown keys and values are ignored, because a later agent may write more.
+ * constants in {@code $defs}, or as {@code key=value} pairs in {@code $comment}, which schemas that
+ * are kept in a data folder may have. Unknown keys and values are ignored, because a later agent
+ * may write more.
  */
 record Annotations(Map<String, String> values) {
 

@@ -20,7 +20,7 @@ public record ReleaseSchema(
 
   /**
    * Returns the id of the agent's profile (its description of a server) that the schema was made
-   * from. It is empty for schemas up to 1.0.0-rc.2.
+   * from. It is empty if the schema does not name it.
    */
   public Optional<String> profile() {
     return Annotations.of(document).text("profile");
@@ -38,10 +38,7 @@ public record ReleaseSchema(
     return schema.at("/$defs/packages/const").valueStream().map(url -> url.asString("")).toList();
   }
 
-  /**
-   * Returns whether the schema states that this release sends without an opt-in. Schemas up to
-   * 1.1.0 never state that.
-   */
+  /** Returns whether the schema states that this release sends without an opt-in. */
   boolean isOptOut() {
     return Annotations.of(document).has("consent", "opt-out");
   }

@@ -75,8 +75,8 @@ public final class Precision {
 
   /**
    * Returns an SQL condition, never NULL, that is true if a Parquet row's numbers may be rounded
-   * down. Releases up to 1.1.0 did not store that, so it is assumed for their rows unless they have
-   * a Java version or an uptime that is not whole hours.
+   * down. Days of format 1 do not store that, so it is assumed for their rows unless they have a
+   * Java version or an uptime that is not whole hours.
    *
    * @param columns the names of the columns that the rows have
    */

@@ -66,8 +66,8 @@ final class FolderPosition {
   }
 
   /**
-   * Returns the folder's highest Kafka offsets, or empty if it has messages but no offsets, as when
-   * release 1.1.0 or earlier filled it.
+   * Returns the folder's highest Kafka offsets, or empty if it has messages but no offsets, as a
+   * folder has whose days are all of format 1.
    */
   Optional<TopicPosition> get() {
     var position = highest();

@@ -96,8 +96,8 @@ public final class TopicFolder implements TopicStore {
   }
 
   /**
-   * Returns the folder's Kafka offsets, or empty if it has messages but no offsets, as when release
-   * 1.1.0 or earlier filled it.
+   * Returns the folder's Kafka offsets, or empty if it has messages but no offsets, as a folder has
+   * whose days are all of format 1.
    */
   @Override
   public Optional<TopicPosition> position() throws NotStored, IOException {
