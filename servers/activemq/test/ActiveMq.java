@@ -54,6 +54,16 @@ final class ActiveMq extends LoggedServer {
     return new ActiveMq(run(), directory, data, "PLANTED-connected", network);
   }
 
+  /** A broker from the distribution, with one bridge to this broker for both directions. */
+  ActiveMq duplexSpoke(Path directory) {
+    var data = directory.resolve("PLANTED-data");
+    var bridge =
+        "<networkConnector uri='static:(tcp://127.0.0.1:%s)' duplex='true'/>"
+            .formatted(ports.get(0));
+    return new ActiveMq(Run.of(DISTRIBUTED), directory, data, "PLANTED-spoke", "")
+        .with("", "<networkConnectors>" + bridge + "</networkConnectors>");
+  }
+
   /** Replaces the one or two connectors of the distribution; each gets a port for PORT. */
   ActiveMq listeningOn(String... uris) {
     connectors = List.of(uris);

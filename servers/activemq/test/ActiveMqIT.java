@@ -168,6 +168,18 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
   }
 
   @Test
+  void the_hub_of_a_duplex_bridge_counts_it_without_having_a_connector() throws Exception {
+    var hub = server(newest(), directory.resolve("hub"));
+    try (var cluster =
+        Cluster.startAfterFirst(List.of(hub, hub.duplexSpoke(directory.resolve("spoke"))))) {
+      cluster.node(0).awaitNext("{network: {connectorCount: 0, bridgeCount: 1}}");
+      cluster.node(1).awaitNext("{network: {connectorCount: 1, bridgeCount: 1}}");
+      cluster.node(1).process().kill();
+      cluster.node(0).awaitNext("{network: {bridgeCount: 0}}");
+    }
+  }
+
+  @Test
   void a_slave_that_starts_in_the_background_reports_while_it_waits() throws Exception {
     var store = directory.resolve("PLANTED-store");
     var slave = ActiveMq.withStore(store, Run.of(ActiveMq.DISTRIBUTED), directory.resolve("two"));

@@ -1,6 +1,7 @@
 import com.example.program.Commands;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.jet.config.JobConfig;
@@ -14,7 +15,8 @@ import java.util.UUID;
 /**
  * Uses a Hazelcast cluster: {@code map NAME}, {@code queue NAME}, {@code topic NAME}, {@code
  * reliable NAME}, {@code destroy NAME} for a map, {@code listen NAME}, {@code unlisten NAME},
- * {@code job NAME}, {@code suspend NAME}, {@code cancel NAME}.
+ * {@code job NAME}, {@code suspend NAME}, {@code cancel NAME}. The maps {@code PLANTED-map-*} have
+ * near caches, whose own listeners must not count.
  */
 public final class HazelcastUser {
 
@@ -24,6 +26,7 @@ public final class HazelcastUser {
   private HazelcastUser(String address, String cluster) {
     var config = new ClientConfig().setClusterName(cluster);
     config.getNetworkConfig().addAddress(address);
+    config.addNearCacheConfig(new NearCacheConfig("PLANTED-map-*"));
     hazelcast = HazelcastClient.newHazelcastClient(config);
   }
 

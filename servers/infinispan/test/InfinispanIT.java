@@ -80,7 +80,8 @@ class InfinispanIT extends ServerTrial<Infinispan> {
         server(newest(), directory).configuredBy("secured.xml"),
         """
         {configuration: {insecure: false, authorization: true, enableResp: true,
-           enableMemcached: true, crossSite: true, statistics: true}}
+           enableMemcached: true, crossSite: true, statistics: true},
+         caches: {count: 0, distributedCount: 0}}
         """);
   }
 

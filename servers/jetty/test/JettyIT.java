@@ -52,6 +52,11 @@ class JettyIT extends ServerTrial<Jetty> {
   }
 
   @Test
+  void a_server_without_contexts_has_no_sessions() throws Exception {
+    assertReports(new Jetty(newest(), directory), "{webApplications: {count: 0, sessionCount: 0}}");
+  }
+
+  @Test
   void http2_virtual_threads_and_a_session_store_are_reported() throws Exception {
     assertReports(
         new Jetty(newest().within(21, 25), directory)

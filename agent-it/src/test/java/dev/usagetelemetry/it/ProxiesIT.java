@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The field of a proxy is unknown, and its getter is the bean's. A bean of a generated class that
- * is no proxy has its fields.
+ * The getter of a proxy is the bean's. Its field is unknown, unless the agent can find the bean, as
+ * in CDI. A bean of a generated class that is no proxy has its fields.
  */
 @Tag("full")
 @Tag("any-jdk")
@@ -49,7 +49,8 @@ class ProxiesIT {
     shop.build(directory);
     try (var receiver = new Receiver()) {
       var settings = QuickSettings.reportingTo(receiver);
-      assertTellsThemApart(shop.withAgent(new Setup(), directory, settings), receiver);
+      assertTellsThemApart(
+          shop.withAgent(new Setup(), directory, settings), receiver, shop instanceof QuarkusShop);
     }
   }
 
@@ -70,19 +71,22 @@ class ProxiesIT {
           new JavaCommand(directory)
               .agent("profiles=" + Shop.engineProfile() + "," + QuickSettings.reportingTo(receiver))
               .main(classes + File.pathSeparator + jars, "planted.LibraryShop", library),
-          receiver);
+          receiver,
+          library.equals("weld"));
     }
   }
 
-  private static void assertTellsThemApart(JavaCommand command, Receiver receiver)
+  private static void assertTellsThemApart(JavaCommand command, Receiver receiver, boolean isCdi)
       throws IOException {
     try (var process = command.start()) {
       process.awaitOnConsole(Shop.OPEN);
       var message = receiver.awaitAny();
 
-      assertThat(message.get("forwarding")).isEqualTo(Json.unquoted("{getter: 8}"));
+      assertThat(message.get("forwarding"))
+          .isEqualTo(Json.unquoted(isCdi ? "{field: 8, getter: 8}" : "{getter: 8}"));
       assertThat(message.get("itself")).isEqualTo(Json.unquoted("{field: 8}"));
-      assertThat(process.console()).contains("engine.forwarding.workers is a field of a proxy");
+      assertThat(process.console().contains("engine.forwarding.workers is a field of a proxy"))
+          .isEqualTo(!isCdi);
     }
   }
 }

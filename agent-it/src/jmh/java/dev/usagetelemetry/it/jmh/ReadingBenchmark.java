@@ -2,6 +2,7 @@ package dev.usagetelemetry.it.jmh;
 
 import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.count.Counts;
+import dev.usagetelemetry.expression.Purpose;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -106,7 +107,9 @@ public class ReadingBenchmark {
   /** The agent creates new readings for each report. */
   private Object read(Spent spent) {
     var begin = spent.threads.getCurrentThreadCpuTime();
-    var readings = new Readings(lets, captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
+    var readings =
+        new Readings(
+            Purpose.INTERNAL, lets, captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
     var waiting = readings.first(lets.get("waiting"), null);
     if (waiting == null) {
       throw new IllegalStateException("nothing was read");

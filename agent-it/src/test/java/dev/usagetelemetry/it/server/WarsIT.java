@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,10 @@ class WarsIT {
   static void compile() throws IOException {
     var api = Artifacts.classPath("servlet-api", "jakarta.servlet:jakarta.servlet-api:6.0.0");
     ClientSources.compile(
-        Built.jdk(), api + File.pathSeparator + pool(1) + "/*", "wars/Store.java", classes);
+        Built.jdk(),
+        api + File.pathSeparator + pool(1) + "/*",
+        List.of("wars/Store.java", "wars/FailingInitializer.java"),
+        classes);
     ClientSources.compile(
         Built.jdk(),
         api + File.pathSeparator + h2("2.4.240") + "/*",
@@ -121,6 +125,20 @@ class WarsIT {
     receiver.awaitNext(SECOND);
   }
 
+  @Test
+  void a_war_whose_initializer_has_thrown_does_not_count_although_tomcat_keeps_its_loader()
+      throws Exception {
+    var tomcat = tomcat();
+    start(tomcat, tomcat::deploy, "");
+    var service = "WEB-INF/classes/META-INF/services/jakarta.servlet.ServletContainerInitializer";
+    tomcat.deploy("broken", war(3, "").with(service, "store.FailingInitializer"));
+    await("3started");
+    Wait.until("the failure", () -> tomcat.log(process).contains("The initializer has failed"));
+
+    receiver.awaitNext(any -> true);
+    receiver.awaitNext(FIRST);
+  }
+
   /** Waits until {@code status} has named three times for a message, and counts what has come. */
   private int awaitTwoTurnsOfTheSchedule() {
     var seconds = new HashSet<String>();
@@ -147,7 +165,7 @@ class WarsIT {
     receiver.awaitNext("{components: {hikaricp: '5.1.0', hikaricpCopy2: '6.3.3'}}");
     assertThat(receiver.awaitNext(any -> true).propertyNames()).doesNotContain("version", "web");
     assertThat(AgentTool.in(directory).succeed("explain %s", process.pidOfJvm()))
-        .contains("differs between the deployed copies")
+        .contains("differs between the deployments")
         .doesNotContain("Check these captures");
 
     tomcat.undeploy("second");

@@ -1,7 +1,7 @@
 package dev.usagetelemetry.attach;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.LiveCopies;
+import dev.usagetelemetry.capture.LiveDeployments;
 import dev.usagetelemetry.capture.SettledCapture.Seen;
 import dev.usagetelemetry.model.Hook;
 import dev.usagetelemetry.model.Hook.Effect;
@@ -20,12 +20,12 @@ final class CaptureWarnings {
 
   /** Returns what each doubtful capture has seen and what to do about it, by the capture's name. */
   static Map<String, String> of(Profile profile, CapturedObjects captured, JvmClasses jvm) {
-    var copies = new LiveCopies(captured, jvm).ofProduct();
+    var deployments = new LiveDeployments(captured, jvm).ofProduct();
     var warnings = new LinkedHashMap<String, String>();
     for (var hook : profile.hooks()) {
       var warning =
           hook.effect() == Effect.KEEP_SETTLED
-              ? ofSettled(seen(hook.slot(), captured, copies), profile)
+              ? ofSettled(seen(hook.slot(), captured, deployments), profile)
               : ofSet(hook, captured);
       if (warning != null) {
         warnings.put(hook.slot(), warning);
@@ -34,10 +34,13 @@ final class CaptureWarnings {
     return warnings;
   }
 
-  /** Returns the most doubtful thing that a copy's settled capture has seen. */
-  private static Seen seen(String slot, CapturedObjects ofJvm, List<CapturedObjects> copies) {
+  /** Returns the most doubtful thing that a deployment's settled capture has seen. */
+  private static Seen seen(String slot, CapturedObjects ofJvm, List<CapturedObjects> deployments) {
     var worst =
-        copies.stream().map(copy -> copy.seen(slot)).max(Seen::compareTo).orElse(Seen.NOTHING);
+        deployments.stream()
+            .map(deployment -> deployment.seen(slot))
+            .max(Seen::compareTo)
+            .orElse(Seen.NOTHING);
     // A later war's object always comes after the start, and a removed war takes its object along.
     return worst.compareTo(Seen.ONE_AFTER_START) > 0 || worst == ofJvm.seen(slot)
         ? worst

@@ -19,8 +19,8 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
 
   volatile @Nullable CapturedObject kept;
 
-  /** The value of {@link ServerRun#stops} when a hook last brought the kept object. */
-  volatile int stopsBefore;
+  /** The {@link ServerRun#generation} in which a hook last brought the kept object. */
+  volatile int generation;
 
   /** Returns a hook's capture from a concurrent map, to which it is added if it is new. */
   static Capture of(Hook hook, Map<String, Capture> captures, ServerRun run) {
@@ -55,7 +55,7 @@ abstract sealed class Capture permits FirstCapture, LatestCapture, SettledCaptur
    */
   abstract boolean keep(Hook hook, Class<?> woven, Object object);
 
-  /** Returns true if {@link #keep} would not change what a copy reads. Takes no lock. */
+  /** Returns true if {@link #keep} would not change what a deployment reads. Takes no lock. */
   boolean ignores(Object object) {
     return false;
   }

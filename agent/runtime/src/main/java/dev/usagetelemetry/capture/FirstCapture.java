@@ -34,7 +34,7 @@ final class FirstCapture extends Capture {
   private volatile boolean hasPassedOver;
 
   /** Whether the hook's class or the object's class has come in a second loader. */
-  private volatile boolean hasSeenOtherCopy;
+  private volatile boolean hasSeenOtherDeployment;
 
   /** Whether another server has taken over since the last stop. */
   private boolean wasTakenOver;
@@ -59,8 +59,9 @@ final class FirstCapture extends Capture {
     if (!hasPassedOver && !isKept(object)) {
       hasPassedOver = true;
     }
-    if (isOtherCopy(woven, keptIn.get()) || isOtherCopy(object.getClass(), own.getClass())) {
-      hasSeenOtherCopy = true;
+    if (isOtherDeployment(woven, keptIn.get())
+        || isOtherDeployment(object.getClass(), own.getClass())) {
+      hasSeenOtherDeployment = true;
     }
     return false;
   }
@@ -82,7 +83,7 @@ final class FirstCapture extends Capture {
     }
   }
 
-  private static boolean isOtherCopy(Class<?> type, @Nullable Class<?> known) {
+  private static boolean isOtherDeployment(Class<?> type, @Nullable Class<?> known) {
     return type != known && (known == null || type.getName().equals(known.getName()));
   }
 
@@ -114,7 +115,7 @@ final class FirstCapture extends Capture {
   boolean isInDoubt() {
     synchronized (run) {
       var isRestarting = run.isPaused() && replaceable == Replaceable.NO;
-      return hasPassedOver && (isRestarting || run.mayHaveRestarted() || hasSeenOtherCopy);
+      return hasPassedOver && (isRestarting || run.mayHaveRestarted() || hasSeenOtherDeployment);
     }
   }
 }

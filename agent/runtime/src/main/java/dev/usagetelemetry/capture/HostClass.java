@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The instrumented class through whose loader the agent looks up a server's classes and resources.
  * That is the class that signaled the start and, until then, the class whose hook fired last. In a
- * short profile, the first of the product's classes stands for the server, or a newer copy of it.
+ * short profile, the first of the product's classes stands for the server, or that class in a newer
+ * war.
  */
 final class HostClass {
 

@@ -38,7 +38,7 @@ public final class ServerRun {
 
   private volatile long firstServingSince;
 
-  private final AtomicInteger stops = new AtomicInteger();
+  private final AtomicInteger generation = new AtomicInteger();
 
   ServerRun(CapturedObjects objects) {
     this.objects = objects;
@@ -107,7 +107,7 @@ public final class ServerRun {
         pause(State.STOPPED);
       }
     } else if (successor != reported) {
-      stops.incrementAndGet();
+      generation.incrementAndGet();
       for (var capture : objects.captures()) {
         capture.takenOver();
       }
@@ -140,7 +140,7 @@ public final class ServerRun {
     var since = isServing() ? servingSince : System.nanoTime();
     state = next;
     if (!wasPaused) {
-      stops.incrementAndGet();
+      generation.incrementAndGet();
       for (var capture : objects.captures()) {
         capture.stopped(since);
       }
@@ -151,9 +151,12 @@ public final class ServerRun {
     }
   }
 
-  /** Returns how often the reported server has stopped, even if another has taken over. */
-  int stops() {
-    return stops.get();
+  /**
+   * Returns the number of the current generation, which begins at 0. Each stop of the reported
+   * server begins a new generation, so an object of an older one was captured for an older server.
+   */
+  int generation() {
+    return generation.get();
   }
 
   /** Returns whether the server has started, and first began to serve after this time. */

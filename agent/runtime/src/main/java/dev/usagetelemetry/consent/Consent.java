@@ -58,8 +58,8 @@ public sealed interface Consent {
   }
 
   /**
-   * Returns a log line saying that nothing is sent for now, if the reason is that the system
-   * properties or a running product's own settings, which may opt out, could not be read this time.
+   * Returns a log line saying that nothing is sent, if the reason is that the system properties or
+   * a running product's own settings, which may opt out, could not be read this time.
    */
   default Optional<LogText> heldBack() {
     return Optional.empty();

@@ -45,7 +45,7 @@ final class ProductOptOuts {
           ? List.of(optOut(Origin.Kind.PRODUCT_SETTING, setting))
           : List.of();
     } catch (ReadingFailed unknown) {
-      return activity() == Activity.STOPPED && !products.wasSwitchNeverRead(product)
+      return activity() == Activity.STOPPED && !products.owesAnswer(product)
           ? List.of()
           : unreadable(setting, unknown);
     }

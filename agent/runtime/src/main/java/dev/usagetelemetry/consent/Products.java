@@ -74,12 +74,8 @@ public interface Products {
     return false;
   }
 
-  /**
-   * Returns whether reading the product's telemetry switch was tried while the product ran, and has
-   * never succeeded. Also returns true if the switch may now be in an object that the agent has not
-   * captured, or is unreadable in a war that counts.
-   */
-  default boolean wasSwitchNeverRead(ProfileHeader product) {
+  /** Returns whether an unreadable switch counts even though its product has stopped. */
+  default boolean owesAnswer(ProfileHeader product) {
     return false;
   }
 

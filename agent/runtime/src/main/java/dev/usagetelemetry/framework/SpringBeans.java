@@ -112,7 +112,7 @@ public final class SpringBeans {
 
   private static void requireCreated(boolean isCreated) {
     if (!isCreated) {
-      throw ReadingFailed.withheld("needs a bean that the application has not created");
+      throw ReadingFailed.uncreatedBean();
     }
   }
 

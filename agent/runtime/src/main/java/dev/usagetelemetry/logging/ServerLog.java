@@ -1,7 +1,7 @@
 package dev.usagetelemetry.logging;
 
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.LiveCopies;
+import dev.usagetelemetry.capture.LiveDeployments;
 import dev.usagetelemetry.debug.SwallowedErrors;
 import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.reflect.EndedLoaders;
@@ -55,7 +55,7 @@ public final class ServerLog implements Output {
     try {
       var loader = serverLoader.get();
       if (loader == null || EndedLoaders.includes(loader)) {
-        loader = new LiveCopies(captured, jvm).anyLoader();
+        loader = new LiveDeployments(captured, jvm).anyLoader();
       }
       var choice = choose(loader, text);
       var launched = launchedLoader.get();

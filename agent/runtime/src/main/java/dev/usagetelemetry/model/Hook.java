@@ -151,6 +151,22 @@ public record Hook(
     return counts() || effect == Effect.KEEP_ALL || effect == Effect.DROP;
   }
 
+  public static boolean anyMeans(List<Hook> hooks, Meaning meaning) {
+    for (var hook : hooks) {
+      if (hook.meaning() == meaning) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether this hook takes the object that a constructor has built. */
+  public boolean takesNewObject() {
+    return method.equals("<init>")
+        && valueToCapture.argument() == Taken.THIS
+        && valueToCapture.fields().isEmpty();
+  }
+
   public boolean capturesConfiguration() {
     return meaning == Meaning.CONFIGURATION && effect == Effect.KEEP_ALL;
   }

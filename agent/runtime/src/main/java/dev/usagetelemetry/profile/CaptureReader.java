@@ -50,12 +50,12 @@ final class CaptureReader {
     for (var capture : all.entrySet()) {
       readVariants(capture.getKey(), capture.getValue(), all.keySet(), hooks);
     }
-    if (!anyHasMeaning(Meaning.STARTED, hooks)) {
+    if (!Hook.anyMeans(hooks, Meaning.STARTED)) {
       if (rank != Rank.PRODUCT) {
         throw captures.error("with this \"rank\", one capture must say \"means\": \"started\"");
       }
       hooks.replaceAll(hook -> showsProduct(hook) ? hook.with(Meaning.PRESENT) : hook);
-      if (!anyHasMeaning(Meaning.PRESENT, hooks)) {
+      if (!Hook.anyMeans(hooks, Meaning.PRESENT)) {
         throw captures.error(
             "add a capture in your own code, such as { \"on\": \"entry of"
                 + " com.example.Main.main(..)\" }: a counter, a stop or a framework's class does not"
@@ -91,15 +91,6 @@ final class CaptureReader {
             .error("\"after\" and \"if\" need a capture that keeps an object, not a counter");
       }
     }
-  }
-
-  static boolean anyHasMeaning(Meaning meaning, List<Hook> hooks) {
-    for (var hook : hooks) {
-      if (hook.meaning() == meaning) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /**

@@ -36,7 +36,7 @@ public final class PerElementLets {
    * Returns whether an expression uses the enclosing element {@code it}. The condition of a filter
    * inside the expression has its own {@code it}, and does not count.
    */
-  private static boolean usesIt(Expr expr, Set<String> names) {
+  public static boolean usesIt(Expr expr, Set<String> names) {
     if (expr instanceof Expr.It) {
       return true;
     } else if (expr instanceof Expr.Name name) {

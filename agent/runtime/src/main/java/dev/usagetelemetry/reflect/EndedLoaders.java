@@ -43,7 +43,10 @@ public final class EndedLoaders {
       var name = type.getName();
       if (name.equals("org.apache.catalina.loader.WebappClassLoaderBase")) {
         var state = ((Enum<?>) get(loader, "getState")).name();
-        return state.startsWith("STOP") || state.startsWith("DESTROY");
+        // After an unchecked exception in a start, Tomcat fails the context but stops nothing.
+        return state.startsWith("STOP")
+            || state.startsWith("DESTROY")
+            || get(get(field(loader, "resources"), "getContext"), "getStateName").equals("FAILED");
       } else if (name.startsWith("org.eclipse.jetty.") && name.endsWith(".WebAppClassLoader")) {
         // A context drops its loader when it stops, and creates another when it starts again.
         var inUse = (ClassLoader) call(get(loader, "getContext"), "getClassLoader");

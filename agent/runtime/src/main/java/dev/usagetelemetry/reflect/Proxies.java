@@ -11,15 +11,19 @@ import java.util.List;
  * values.
  *
  * <p>A generated subclass counts as a proxy unless its library marks it as the real object. The
- * target is not looked up, since that may create a bean or query a database.
+ * target is not looked up, since that may create a bean or query a database. Only {@link
+ * ClientProxies} has a safe way.
  */
 public final class Proxies {
 
-  private static final List<String> PROXY_INTERFACES =
+  /** Parts of the type names with which libraries mark their forwarding proxies. */
+  private static final List<String> PROXY_MARKERS =
       List.of(
           "org.springframework.aop.SpringProxy",
           "org.hibernate.proxy.HibernateProxy",
-          "io.quarkus.arc.ClientProxy",
+          ClientProxies.OF_QUARKUS,
+          ClientProxies.OF_WELD,
+          ClientProxies.OF_OPEN_WEB_BEANS,
           "io.micronaut.aop.InterceptedProxy");
 
   /**
@@ -46,7 +50,20 @@ public final class Proxies {
         }
       };
 
+  private static final ClassValue<Boolean> IS_MARKED =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return Types.hasNameWith(type, PROXY_MARKERS);
+        }
+      };
+
   private Proxies() {}
+
+  /** Returns whether a library has marked this object as a proxy. Reads no file. */
+  public static boolean isMarked(Object object) {
+    return IS_MARKED.get(object.getClass());
+  }
 
   public static boolean includes(Object object) {
     return IS_PROXY.get(object.getClass());
@@ -97,16 +114,9 @@ public final class Proxies {
   }
 
   private static boolean isProxy(Class<?> type) {
-    var isItself = false;
-    for (var each : Types.of(type)) {
-      if (PROXY_INTERFACES.contains(each.getName())) {
-        return true;
-      }
-      for (var mark : REAL_OBJECT_MARKERS) {
-        isItself |= each.getName().contains(mark);
-      }
-    }
-    return Proxy.isProxyClass(type) || (!isItself && isGenerated(type));
+    return IS_MARKED.get(type)
+        || Proxy.isProxyClass(type)
+        || (!Types.hasNameWith(type, REAL_OBJECT_MARKERS) && isGenerated(type));
   }
 
   /**

@@ -49,6 +49,11 @@ public final class ReadingFailed extends RuntimeException {
     return failed;
   }
 
+  /** Withholds a lazy bean, which the agent must not make the host create. */
+  public static ReadingFailed uncreatedBean() {
+    return withheld("needs a bean that the application has not created");
+  }
+
   public boolean hasEnded() {
     return hasEnded;
   }

@@ -19,6 +19,18 @@ public final class Types {
     return false;
   }
 
+  /** Returns whether the name of a class or of any of its supertypes has one of these parts. */
+  static boolean hasNameWith(Class<?> start, List<String> parts) {
+    for (var type : of(start)) {
+      for (var part : parts) {
+        if (type.getName().contains(part)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   public static Set<Class<?>> of(Class<?> start) {
     var types = new LinkedHashSet<Class<?>>();
     for (@Nullable Class<?> type = start; type != null; type = type.getSuperclass()) {

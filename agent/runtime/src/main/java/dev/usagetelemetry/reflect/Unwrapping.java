@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a value out of nested wrappers, such as an Optional in a completed future, so that a
- * profile need not call {@code get()}. An empty wrapper yields null.
+ * profile need not call {@code get()}. An empty wrapper yields null. The client proxy of a CDI bean
+ * is a wrapper too.
  */
 public final class Unwrapping {
 
@@ -50,7 +51,7 @@ public final class Unwrapping {
     return className.endsWith(".common.base.Optional");
   }
 
-  /** Returns whether the agent reads a value of this declared class as its content. */
+  /** Returns whether the agent reads a value of this class as its content. */
   static boolean isWrapper(Class<?> type) {
     for (var box : WRAPPERS) {
       if (box.includes(type)) {
@@ -58,7 +59,7 @@ public final class Unwrapping {
       }
     }
     var name = type.getName();
-    return name.equals("scala.Option") || name.equals("scala.Some") || name.equals("scala.None$");
+    return name.equals("scala.Some") || name.equals("scala.None$") || ClientProxies.includes(type);
   }
 
   private static @Nullable Object unwrap(@Nullable Object value, Members members, boolean onlyJdk) {
@@ -85,14 +86,10 @@ public final class Unwrapping {
         return box.unwrap(value);
       }
     }
-    return scalaOption(value, members);
-  }
-
-  private static @Nullable Object scalaOption(Object value, Members members) {
     return switch (value.getClass().getName()) {
       case "scala.Some" -> members.call(value, "get");
       case "scala.None$" -> null;
-      default -> value;
+      default -> ClientProxies.beanOf(value);
     };
   }
 }

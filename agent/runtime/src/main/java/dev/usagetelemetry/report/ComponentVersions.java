@@ -30,12 +30,14 @@ final class ComponentVersions {
 
   private static final int MAX_VERSIONS = 4;
 
-  private final Map<String, List<MessageAssembler.Embedded>> copies = new LinkedHashMap<>();
+  private final Map<String, List<MessageAssembler.Embedded>> deployments = new LinkedHashMap<>();
 
   ComponentVersions(List<MessageAssembler.Embedded> others) {
     for (var other : others) {
-      for (var copy : other.copies()) {
-        copies.computeIfAbsent(keyOf(copy.profile()), none -> new ArrayList<>()).add(copy);
+      for (var deployment : other.deployments()) {
+        deployments
+            .computeIfAbsent(keyOf(deployment.profile()), none -> new ArrayList<>())
+            .add(deployment);
       }
     }
   }
@@ -49,32 +51,32 @@ final class ComponentVersions {
         .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
   }
 
-  private static String nameOfReading(String key, int copy) {
-    return PREFIX + key + (copy == 0 ? "" : " of application " + (copy + 1));
+  private static String nameOfReading(String key, int deployment) {
+    return PREFIX + key + (deployment == 0 ? "" : " of application " + (deployment + 1));
   }
 
   /**
-   * Returns a task for each deployed copy of a product that reads its version, so that one copy's
-   * failure does not lose the other versions.
+   * Returns a task for each deployment of a product that reads its version, so that one
+   * deployment's failure does not lose the other versions.
    */
   Map<String, Callable<PartResult>> readings(Supplier<Pseudonyms> pseudonyms, boolean explains) {
     var all = new LinkedHashMap<String, Callable<PartResult>>();
-    copies.forEach(
+    deployments.forEach(
         (key, ofProduct) -> {
           for (var at = 0; at < ofProduct.size(); at++) {
             var name = nameOfReading(key, at);
-            var copy = ofProduct.get(at);
-            if (!copy.hasAbandonedServer()
-                && copy.profile().message().get("version") instanceof Field field) {
+            var deployment = ofProduct.get(at);
+            if (!deployment.hasAbandonedServer()
+                && deployment.profile().message().get("version") instanceof Field field) {
               all.put(
                   name,
                   () -> {
-                    var version = copy.gate(pseudonyms).read(field);
+                    var version = deployment.gate(pseudonyms).read(field);
                     var isExplained = explains && version.isEmpty();
                     return new PartResult(
                         version,
                         Map.of(),
-                        isExplained ? Map.of(name, copy.whyAbsent(field)) : Map.of());
+                        isExplained ? Map.of(name, deployment.whyAbsent(field)) : Map.of());
                   });
             }
           }
@@ -91,7 +93,7 @@ final class ComponentVersions {
   List<RunningVersion> gather(Map<String, MessagePart> parts) {
     var section = new TreeMap<String, Value>();
     var running = new ArrayList<RunningVersion>();
-    copies.forEach(
+    deployments.forEach(
         (key, ofProduct) -> {
           var read = new ArrayList<Value.Version>();
           for (var at = 0; at < ofProduct.size(); at++) {

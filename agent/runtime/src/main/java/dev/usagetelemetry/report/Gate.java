@@ -31,26 +31,26 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     this.pseudonyms = pseudonyms;
   }
 
-  /** Returns the value on which all copies of the product agree, and withholds any other. */
+  /** Returns the value on which all deployments of the product agree, and withholds any other. */
   Optional<MessagePart> read(Field field) {
-    var copies = readings.readersOf(field);
-    if (copies.isEmpty()) {
+    var deployments = readings.readersOf(field);
+    if (deployments.isEmpty()) {
       throw ReadingFailed.ended();
     }
-    var value = read(field, copies.get(0));
-    for (var copy : copies.subList(1, copies.size())) {
-      var other = read(field, copy);
-      if (!other.equals(value) && !isBetween(value, other, read(field, copies.get(0)))) {
+    var value = read(field, deployments.get(0));
+    for (var deployment : deployments.subList(1, deployments.size())) {
+      var other = read(field, deployment);
+      if (!other.equals(value) && !isBetween(value, other, read(field, deployments.get(0)))) {
         throw ReadingFailed.withheld(
             (value.isEmpty() || other.isEmpty() ? "is unknown in one of" : "differs between")
-                + " the deployed copies of the product");
+                + " the deployments of the product");
       }
     }
     return value;
   }
 
-  private Optional<MessagePart> read(Field field, Readings copy) {
-    var reading = copy.read(field);
+  private Optional<MessagePart> read(Field field, Readings deployment) {
+    var reading = deployment.read(field);
     return reading == null ? Optional.empty() : reading.accept(this);
   }
 

@@ -24,14 +24,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A late thread is not interrupted, since Java would then close a file that the server's code is
  * reading. The task checks {@link AgentThread#isCancelled} instead.
  */
-final class ReadingRunner {
+public final class ReadingRunner {
 
   private final Duration timeoutPerReading;
   private final Duration totalTimeout;
   private final SwallowedErrors swallowed;
   private final Map<String, Future<?>> underWay = new HashMap<>();
 
-  ReadingRunner(Duration timeoutPerReading, Duration totalTimeout, SwallowedErrors swallowed) {
+  public ReadingRunner(
+      Duration timeoutPerReading, Duration totalTimeout, SwallowedErrors swallowed) {
     this.timeoutPerReading = timeoutPerReading;
     this.totalTimeout = totalTimeout;
     this.swallowed = swallowed;
@@ -54,6 +55,22 @@ final class ReadingRunner {
       }
     }
     return results;
+  }
+
+  /**
+   * Runs a single reading, such as that of a product's own switch. Any thread may call this.
+   *
+   * @throws ReadingFailed if the reading fails, times out, or is still stuck from an earlier call
+   */
+  public synchronized <T> T readOne(String name, Callable<T> reading) {
+    var results = new HashMap<String, T>();
+    var failure =
+        isStuck(name) ? "took too long" : read(name, reading, timeoutPerReading.toNanos(), results);
+    var result = results.get(name);
+    if (result == null) {
+      throw new ReadingFailed(failure == null ? "" : failure);
+    }
+    return result;
   }
 
   boolean isStuck(String name) {

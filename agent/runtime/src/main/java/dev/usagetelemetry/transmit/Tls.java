@@ -10,6 +10,7 @@ import java.security.Security;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -47,16 +48,24 @@ class Tls {
     // Drop the final dot of a fully qualified name, which certificates and virtual hosts do not
     // have.
     String host = named.endsWith(".") ? named.substring(0, named.length() - 1) : named;
-    SSLSocket socket = (SSLSocket) factory(keys).createSocket(connected, host, port, true);
+    // Conscrypt throws for a peer whose name has an underscore.
+    String peer = isUnderscored(host) ? connected.getInetAddress().getHostAddress() : host;
+    SSLSocket socket = (SSLSocket) factory(keys).createSocket(connected, peer, port, true);
     SSLParameters parameters = socket.getSSLParameters();
     // Have the JDK check that the certificate is for this host. It cannot for a name with an
     // underscore, which is checked after the handshake.
     parameters.setEndpointIdentificationAlgorithm(isUnderscored(host) ? null : "HTTPS");
     // By itself, the JDK sends no name that has an underscore or lacks a dot.
     if (sendsServerName && !isAddress(host)) {
-      parameters.setServerNames(List.of(new HostName(host)));
+      parameters.setServerNames(
+          List.of(isUnderscored(host) ? new UnderscoredName(host) : new SNIHostName(host)));
     }
-    socket.setSSLParameters(parameters);
+    try {
+      socket.setSSLParameters(parameters);
+    } catch (ClassCastException onlySniHostNames) {
+      // Conscrypt refuses an UnderscoredName. The caller then tries again without SNI.
+      throw new SSLException("the provider refuses the server's name", onlySniHostNames);
+    }
     handshake(socket);
     if (isUnderscored(host)) {
       requireNamed(socket.getSession(), host);
@@ -84,9 +93,9 @@ class Tls {
     }
   }
 
-  /** A server name for SNI that may have an underscore, which {@code SNIHostName} refuses. */
-  private static final class HostName extends SNIServerName {
-    HostName(String host) {
+  /** A server name for SNI with an underscore, which {@code SNIHostName} refuses. */
+  private static final class UnderscoredName extends SNIServerName {
+    UnderscoredName(String host) {
       super(StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.US_ASCII));
     }
   }

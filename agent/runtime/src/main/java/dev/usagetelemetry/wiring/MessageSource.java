@@ -8,8 +8,8 @@ import dev.usagetelemetry.reflect.ReadingFailed;
 import dev.usagetelemetry.report.DeprecatedUse;
 import dev.usagetelemetry.report.Detail;
 import dev.usagetelemetry.report.MessageAssembler;
+import dev.usagetelemetry.report.ReadingRunner;
 import dev.usagetelemetry.report.Report;
-import dev.usagetelemetry.report.SwitchReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ final class MessageSource {
 
   private final AgentContext context;
   private final Server server;
-  private final SwitchReader keyReader;
+  private final ReadingRunner keyReader;
 
   private volatile @Nullable MessageAssembler assembler;
   private @Nullable Detail detailOfAssembler;
@@ -43,7 +43,7 @@ final class MessageSource {
   MessageSource(AgentContext context, Server server) {
     this.context = context;
     this.server = server;
-    this.keyReader = new SwitchReader(KEY_TIMEOUT, context.swallowed());
+    this.keyReader = new ReadingRunner(KEY_TIMEOUT, KEY_TIMEOUT, context.swallowed());
   }
 
   /**
@@ -100,10 +100,10 @@ final class MessageSource {
    */
   Optional<String> keyRefusal() throws IOException {
     var profile = context.profiles().get(server.profile());
-    var readings = new ServerReaders(context, server).readings(profile, false);
+    var readings = new ServerReaders(context, server).readings();
     try {
       var ids =
-          keyReader.read(
+          keyReader.readOne(
               "pseudonymKey",
               () -> PseudonymKeys.lifetimeWith(readings.text(profile.pseudonymKey())));
       return ids.refusesKey() ? Optional.of(ids.refusal()) : Optional.empty();

@@ -9,6 +9,7 @@ import dev.usagetelemetry.settings.SettingValues;
 import dev.usagetelemetry.settings.Statement;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,10 @@ final class ProductsInJvm implements Products {
 
   private final AgentContext context;
 
-  /**
-   * Reads the products' own telemetry switches and application configurations. Created on first
-   * use.
-   */
-  private @Nullable Switches switches;
+  /** By product id. Like {@link #applications}, they are created on first use. */
+  private final Map<String, Switches> switches = new HashMap<>(0);
+
+  private @Nullable ApplicationSettings applications;
 
   private ProductsInJvm(AgentContext context) {
     this.context = context;
@@ -124,12 +124,12 @@ final class ProductsInJvm implements Products {
 
   @Override
   public boolean switchOptsOut(ProfileHeader product) {
-    return switches().optsOut(product.id());
+    return switchesOf(product).optsOut();
   }
 
   @Override
-  public boolean wasSwitchNeverRead(ProfileHeader product) {
-    return switches().wasSwitchNeverRead(product.id());
+  public boolean owesAnswer(ProfileHeader product) {
+    return switchesOf(product).owesAnswer();
   }
 
   /**
@@ -143,15 +143,20 @@ final class ProductsInJvm implements Products {
   }
 
   @Override
-  public List<Map.Entry<String, String>> configured(
+  public synchronized List<Map.Entry<String, String>> configured(
       ProfileHeader product, String subject, Predicate<String> isSought) {
-    return switches().configured(product.id(), subject, isSought);
+    if (applications == null) {
+      applications = new ApplicationSettings(context);
+    }
+    return applications.find(Switches.serverOf(product, context), subject, isSought);
   }
 
-  private synchronized Switches switches() {
-    if (switches == null) {
-      switches = new Switches(context);
+  private synchronized Switches switchesOf(ProfileHeader product) {
+    var known = switches.get(product.id());
+    if (known == null) {
+      known = new Switches(context, product);
+      switches.put(product.id(), known);
     }
-    return switches;
+    return known;
   }
 }

@@ -8,6 +8,7 @@ import dev.usagetelemetry.count.Counters;
 import dev.usagetelemetry.count.CountingHook;
 import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Purpose;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.reflect.ReadingFailed;
@@ -124,7 +125,13 @@ class ProxiesTest {
   void a_capture_that_a_hook_could_not_read_is_unknown_until_a_later_one_replaces_it() {
     var captured = new CapturedObjects();
     var readings =
-        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
+        new Readings(
+            Purpose.INTERNAL,
+            PROFILE.lets(),
+            captured,
+            Counts.NONE,
+            type -> {},
+            () -> new Class<?>[0]);
     var exists = OneServer.alternatives(PROFILE, "server exists");
 
     captured.recordUnknown("server", "is a field of a proxy");
@@ -152,7 +159,8 @@ class ProxiesTest {
 
     var counts = Counts.read(counters, profile.hooks(), 0, false, name -> true);
     var readings =
-        new Readings(profile.lets(), captured, counts, type -> {}, () -> new Class<?>[0]);
+        new Readings(
+            Purpose.INTERNAL, profile.lets(), captured, counts, type -> {}, () -> new Class<?>[0]);
     assertThatThrownBy(() -> readings.first(OneServer.alternatives(profile, "uses"), null))
         .hasMessageContaining("proxy");
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Purpose;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.reflect.ReadingFailed;
@@ -109,7 +110,13 @@ class SettledCaptureTest {
   }
 
   private Object read(String... alternatives) {
-    return new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0])
+    return new Readings(
+            Purpose.INTERNAL,
+            PROFILE.lets(),
+            captured,
+            Counts.NONE,
+            type -> {},
+            () -> new Class<?>[0])
         .first(OneServer.alternatives(PROFILE, alternatives), null);
   }
 

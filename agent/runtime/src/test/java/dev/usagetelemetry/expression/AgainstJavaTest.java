@@ -113,7 +113,7 @@ class AgainstJavaTest {
     var profile =
         OneServer.profile("\"optOut\": { \"if\": \"" + optOut + "\", \"setting\": \"s\" }");
     try {
-      return !OneServer.readings(profile, server).withCurrentFiles().holds(profile.optOut());
+      return !OneServer.readings(Purpose.SWITCH, profile, server).holds(profile.optOut());
     } catch (ReadingFailed heldBack) {
       return false;
     }

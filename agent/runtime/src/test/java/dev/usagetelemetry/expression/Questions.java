@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Table;
+import com.google.common.collect.TreeBasedTable;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -81,6 +85,41 @@ final class Questions {
     }
   }
 
+  /** Is generic in its values, so its declaration says nothing about the ids. */
+  record Counters<V>(Map<Object, V> byId) {
+    boolean has(Object id) {
+      return byId.containsKey(id);
+    }
+
+    V valueOf(Object id, V otherwise) {
+      return byId.getOrDefault(id, otherwise);
+    }
+  }
+
+  /** Has its own overloads for a name, which look under another key. */
+  static final class Prefixed extends HashMap<String, Integer> {
+    public Integer get(String name) {
+      return getOrDefault((Object) ("app." + name), 0);
+    }
+
+    public Integer getOrDefault(String name, Integer otherwise) {
+      return getOrDefault((Object) ("app." + name), otherwise);
+    }
+
+    public boolean containsKey(String name) {
+      return containsKey((Object) ("app." + name));
+    }
+  }
+
+  /** The parts of one server declare a member of the same name with different types. */
+  sealed interface Options {}
+
+  record Texts(Collection<String> disabled, Toggles<String> toggles) implements Options {}
+
+  record Constants(Collection<Feature> disabled, Toggles<Feature> toggles) implements Options {}
+
+  record Part(Options options) {}
+
   record Node(List<Integer> ports, List<String> tags) {}
 
   static final class Holder<T> {
@@ -134,6 +173,11 @@ final class Questions {
     final Holder<Class<?>> classes = new Holder<>();
     final Holder<Topic> keys = new Holder<>();
     final Holder<Object> mixed = new Holder<>();
+    final Counters<Long> longCounters = new Counters<>(new HashMap<>());
+    final Counters<Feature> lastFeatures = new Counters<>(new HashMap<>());
+    final Prefixed prefixed = new Prefixed();
+    final Multimap<Feature, Long> ports = ArrayListMultimap.create();
+    final Table<Feature, Long, Integer> table = TreeBasedTable.create();
     final TunedLimits limits = new TunedLimits();
     Holder<?> undeclared = mixed;
     @Nullable Object a;
@@ -156,6 +200,9 @@ final class Questions {
             this::aboutAHolder,
             this::aboutAHolder,
             this::aboutAHolder,
+            this::aboutParts,
+            this::aboutOwnMethods,
+            this::aboutGuava,
             this::aboutNumbers,
             this::aboutTimes,
             this::aboutSettings,
@@ -263,6 +310,70 @@ final class Questions {
           name.equals("mixed")
               ? number("count(" + at + ".items)", held.size())
               : flag("server." + name + ".toggles.has(" + literal + ")", isHeld);
+    };
+  }
+
+  private Question aboutParts() {
+    var parts = new ArrayList<Part>();
+    var disabling = 0;
+    for (var i = random.nextInt(4); i >= 0; i--) {
+      var feature = any(Feature.values());
+      var names = collection(List.of(feature.name()));
+      var features = collection(List.of(feature));
+      disabling += feature == Feature.TELEMETRY ? 1 : 0;
+      parts.add(
+          new Part(
+              random.nextBoolean()
+                  ? new Texts(names, new Toggles<>(names))
+                  : new Constants(features, new Toggles<>(features))));
+    }
+    server.a = parts;
+    var lookup =
+        this.<String>any("disabled.contains", "disabled().contains", "toggles.has")
+            + "('TELEMETRY')";
+    return switch (random.nextInt(3)) {
+      case 0 -> flag("any(server.a, it.options." + lookup + ")", disabling > 0);
+      case 1 -> flag("true in server.a[*].options." + lookup, disabling > 0);
+      default -> number("count(server.a[where it.options." + lookup + "])", disabling);
+    };
+  }
+
+  private Question aboutOwnMethods() {
+    var id = random.nextInt(2);
+    var name = this.<String>any("TLS", "CACHE");
+    server.longCounters.byId().put(random.nextInt(2), 1L);
+    server.lastFeatures.byId().put(this.<String>any("TLS", "CACHE"), Feature.TLS);
+    server.prefixed.put(this.<String>any("", "app.") + "threads", 8);
+    return switch (random.nextInt(5)) {
+      case 0 -> flag("server.longCounters.has(" + id + ")", server.longCounters.has(id));
+      case 1 -> flag("server.lastFeatures.has('" + name + "')", server.lastFeatures.has(name));
+      case 2 -> number("server.prefixed.get('threads')", server.prefixed.get("threads"));
+      case 3 ->
+          number(
+              "server.prefixed.getOrDefault('threads', 1)",
+              server.prefixed.getOrDefault("threads", 1));
+      default ->
+          flag("server.prefixed.containsKey('threads')", server.prefixed.containsKey("threads"));
+    };
+  }
+
+  private Question aboutGuava() {
+    server.ports.put(any(Feature.values()), (long) random.nextInt(2));
+    server.table.put(any(Feature.values()), (long) random.nextInt(2), 7);
+    var feature = any(Feature.values());
+    long port = random.nextInt(2);
+    var key = "('" + feature.name() + "'";
+    var both = key + ", " + port + ")";
+    return switch (random.nextInt(6)) {
+      case 0 -> flag("server.ports.containsKey" + key + ")", server.ports.containsKey(feature));
+      case 1 ->
+          flag("server.ports.containsEntry" + both, server.ports.containsEntry(feature, port));
+      case 2 -> number("count(server.ports.get" + key + "))", server.ports.get(feature).size());
+      case 3 ->
+          flag("server.table.containsColumn(" + port + ")", server.table.containsColumn(port));
+      case 4 -> flag("server.table.contains" + both, server.table.contains(feature, port));
+      default ->
+          flag("server.table.get" + both + " exists", server.table.get(feature, port) != null);
     };
   }
 

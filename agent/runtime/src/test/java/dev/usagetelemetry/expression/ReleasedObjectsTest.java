@@ -44,7 +44,13 @@ class ReleasedObjectsTest {
   private final CapturedObjects captured = new CapturedObjects();
   private final Map<String, Object> alive = new HashMap<>(Map.of("port", 80));
   private final Readings readings =
-      new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
+      new Readings(
+          Purpose.INTERNAL,
+          PROFILE.lets(),
+          captured,
+          Counts.NONE,
+          type -> {},
+          () -> new Class<?>[0]);
 
   /** The server object is still alive, but its configuration object is gone. */
   @BeforeEach

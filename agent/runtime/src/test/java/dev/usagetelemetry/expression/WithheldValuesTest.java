@@ -173,11 +173,11 @@ class WithheldValuesTest {
   @Test
   void an_opt_out_reads_the_current_file_and_fails_if_it_cannot() throws IOException {
     var condition = OneServer.alternatives(PROFILE, "workers exists and workers = 8");
-    assertThat(readings().withCurrentFiles().holds(condition)).isTrue();
+    assertThat(readings(Purpose.SWITCH).holds(condition)).isTrue();
 
     Files.writeString(file, "workers=8\nfolder=C:\\users");
 
-    assertThatThrownBy(() -> readings().withCurrentFiles().holds(condition))
+    assertThatThrownBy(() -> readings(Purpose.SWITCH).holds(condition))
         .hasMessageContaining("unreadable");
   }
 
@@ -190,7 +190,11 @@ class WithheldValuesTest {
   }
 
   private Readings readings() {
+    return readings(Purpose.INTERNAL);
+  }
+
+  private Readings readings(Purpose purpose) {
     return new Readings(
-        PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[] {host});
+        purpose, PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[] {host});
   }
 }

@@ -3,7 +3,7 @@ package dev.usagetelemetry.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.WarLoader;
-import dev.usagetelemetry.capture.LiveCopies;
+import dev.usagetelemetry.capture.LiveDeployments;
 import dev.usagetelemetry.recognize.Server;
 import java.lang.ref.Reference;
 import java.nio.file.Files;
@@ -85,10 +85,10 @@ class ServersOfEachWarTest {
     live(life);
     var firstServes = running.contains('a') || running.contains('b');
 
-    assertThat(copies().ofComponent())
+    assertThat(deployments().ofComponent())
         .hasSize((firstServes ? 1 : 0) + (running.contains('x') ? 1 : 0));
     firstWar.undeploy();
-    assertThat(copies().hasAbandonedServer(true)).isEqualTo(firstServes);
+    assertThat(deployments().hasAbandonedServer(true)).isEqualTo(firstServes);
   }
 
   @ParameterizedTest
@@ -117,7 +117,7 @@ class ServersOfEachWarTest {
     }
     live("x");
 
-    assertThat(copies().ofComponent()).hasSize(1);
+    assertThat(deployments().ofComponent()).hasSize(1);
   }
 
   @Test
@@ -125,7 +125,7 @@ class ServersOfEachWarTest {
     live("xab");
     fire("close", servers.get('b'));
 
-    assertThat(copies().ofComponent()).hasSize(1);
+    assertThat(deployments().ofComponent()).hasSize(1);
   }
 
   @Test
@@ -138,7 +138,7 @@ class ServersOfEachWarTest {
     live("aax");
 
     try {
-      assertThat(copies().ofComponent()).hasSize(1);
+      assertThat(deployments().ofComponent()).hasSize(1);
     } finally {
       Reference.reachabilityFence(requests);
     }
@@ -200,8 +200,8 @@ class ServersOfEachWarTest {
     server.getClass().getField("quiet").set(server, quiet);
   }
 
-  private LiveCopies copies() {
-    return new ServerReaders(agent, shop).copies();
+  private LiveDeployments deployments() {
+    return new ServerReaders(agent, shop).deployments();
   }
 
   private String consent() throws Exception {

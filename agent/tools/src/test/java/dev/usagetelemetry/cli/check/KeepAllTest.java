@@ -8,6 +8,7 @@ import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Purpose;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.profile.ProfileReader;
@@ -54,7 +55,13 @@ class KeepAllTest {
     workers.forEach(each -> captured.keep(PROFILE.hooks().get(0), Worker.class, each));
     queues.forEach(each -> captured.keep(PROFILE.hooks().get(1), Worker.class, each));
     var readings =
-        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, () -> new Class<?>[0]);
+        new Readings(
+            Purpose.INTERNAL,
+            PROFILE.lets(),
+            captured,
+            Counts.NONE,
+            type -> {},
+            () -> new Class<?>[0]);
 
     assertThat(readings.first(List.of(ProfileReader.expression(expression, PROFILE)), null))
         .isEqualTo(value);

@@ -7,31 +7,31 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Assigns each signal of a profile to a {@link Copy}, on the server's threads. */
-final class Copies {
+/** Assigns each signal of a profile to a {@link Deployment}, on the server's threads. */
+final class Deployments {
   private static final int MAX_CLASS_NAMES = 1_000;
 
   private final ServerRun run;
   private final LoadersInUse loaders;
 
   /** Guarded by this object's lock. */
-  private final Map<@Nullable ClassLoader, Copy> byLoader = new WeakHashMap<>(2);
+  private final Map<@Nullable ClassLoader, Deployment> byLoader = new WeakHashMap<>(2);
 
-  /** The copy that has last signaled in a class of each name. Spares a hot hook the lock. */
-  private final Map<String, Copy> byClassName = new ConcurrentHashMap<>(2);
+  /** The deployment that has last signaled in a class of each name. Spares a hot hook the lock. */
+  private final Map<String, Deployment> byClassName = new ConcurrentHashMap<>(2);
 
-  /** The copy that was created last, guarded by this object's lock. */
-  private @Nullable Copy lastCreated;
+  /** The deployment that was created last, guarded by this object's lock. */
+  private @Nullable Deployment lastCreated;
 
   private volatile boolean hasRepeatedClass;
 
-  Copies(ServerRun run, LoadersInUse loaders) {
+  Deployments(ServerRun run, LoadersInUse loaders) {
     this.run = run;
     this.loaders = loaders;
   }
 
-  /** Returns the copy of a hook's class or, if a shared class takes a war's object, of that war. */
-  Copy of(Class<?> woven, @Nullable Object object) {
+  /** Returns the deployment of a hook's class, or of the war whose object a shared class takes. */
+  Deployment of(Class<?> woven, @Nullable Object object) {
     var ofObject = object == null ? null : object.getClass().getClassLoader();
     var inner =
         object == null || ofObject == null || ofObject == woven.getClassLoader()
@@ -42,25 +42,25 @@ final class Copies {
     return known != null && known.loader() == owner.getClassLoader() ? known : find(owner, woven);
   }
 
-  private synchronized Copy find(Class<?> owner, Class<?> woven) {
-    var copy = byLoader.get(owner.getClassLoader());
-    if (copy == null) {
-      copy = new Copy(owner.getClassLoader(), new HostClass(loaders, woven), run);
-      byLoader.put(owner.getClassLoader(), copy);
-      lastCreated = copy;
+  private synchronized Deployment find(Class<?> owner, Class<?> woven) {
+    var deployment = byLoader.get(owner.getClassLoader());
+    if (deployment == null) {
+      deployment = new Deployment(owner.getClassLoader(), new HostClass(loaders, woven), run);
+      byLoader.put(owner.getClassLoader(), deployment);
+      lastCreated = deployment;
     }
     // Generated classes have ever new names.
     if (byClassName.size() >= MAX_CLASS_NAMES) {
       byClassName.clear();
     }
-    var before = byClassName.put(owner.getName(), copy);
-    hasRepeatedClass |= before != null && before != copy;
-    return copy;
+    var before = byClassName.put(owner.getName(), deployment);
+    hasRepeatedClass |= before != null && before != deployment;
+    return deployment;
   }
 
-  /** Returns the copies whose classes are still loaded, in no order. */
-  synchronized List<Copy> loaded() {
-    // Most servers have at most one copy, and iterating would load three classes at their start.
+  /** Returns the deployments whose classes are still loaded, in no order. */
+  synchronized List<Deployment> loaded() {
+    // Most servers have one deployment, and iterating would load three classes at their start.
     if (byLoader.isEmpty()) {
       return List.of();
     }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.WarLoader;
 import dev.usagetelemetry.capture.CapturedObjects;
-import dev.usagetelemetry.capture.LiveCopies;
+import dev.usagetelemetry.capture.LiveDeployments;
 import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.expression.OneServer;
+import dev.usagetelemetry.expression.Purpose;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Hook;
@@ -21,16 +22,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What a message says while copies of a product come and go. Each event ends in the digit of its
- * class loader, which is also the value of each object in that loader.
+ * What a message says while deployments of a product come and go. Each event ends in the digit of
+ * its class loader, which is also the value of each object in that loader.
  */
-class CopiesTest {
+class DeploymentsTest {
   private static final JvmClasses NO_CLASSES = () -> new Class<?>[0];
   private static final Profile PROFILE =
       OneServer.profile(
@@ -92,7 +94,7 @@ class CopiesTest {
       start1 start2 unload2,            1.0
       start1 unload1,                   withheld
       """)
-  void the_version_is_that_of_the_copies_that_count(String events, String expected)
+  void the_version_is_that_of_the_deployments_that_count(String events, String expected)
       throws Exception {
     after(events);
     assertThat(read("version"))
@@ -111,7 +113,7 @@ class CopiesTest {
       build1 bind1 build2 bind2 close2,           1
       build1 bind1 build2 bind2 bind2 close2,     withheld
       build1 bind1 build2 bind2 drop2,            withheld
-      # A copy borrows what it lacks, but not from a copy that has ended.
+      # A deployment borrows what it lacks, but not from a deployment that has ended.
       build1 start1 start2,                       1
       build1 start1 start2 stop1,                 withheld
       # A hook in a shared class takes the objects of wars.
@@ -122,10 +124,10 @@ class CopiesTest {
       use2 module3 build1 start1,                 1
       # A shared class signals the stop of a war.
       module3 start1 end1 start2,                 3
-      # A restart reaches the capture of each copy.
+      # A restart reaches the capture of each deployment.
       use2 build1 start1 stop1 build1 start1,     1
       """)
-  void a_settled_field_is_that_of_the_copies_that_count(String events, String expected)
+  void a_settled_field_is_that_of_the_deployments_that_count(String events, String expected)
       throws Exception {
     after(events);
     assertThat(read("settled"))
@@ -153,13 +155,13 @@ class CopiesTest {
   }
 
   @Test
-  void a_server_of_an_ended_copy_is_abandoned_until_it_closes() throws Exception {
+  void a_server_of_an_ended_deployment_is_abandoned_until_it_closes() throws Exception {
     after("bind1 bind2 stop2");
-    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(true)).isTrue();
+    assertThat(new LiveDeployments(captured, NO_CLASSES).hasAbandonedServer(true)).isTrue();
 
     after("close2");
 
-    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(true)).isFalse();
+    assertThat(new LiveDeployments(captured, NO_CLASSES).hasAbandonedServer(true)).isFalse();
   }
 
   @ParameterizedTest
@@ -181,7 +183,7 @@ class CopiesTest {
       String events, boolean signalsStop, boolean isAbandoned) throws Exception {
     after(events);
 
-    assertThat(new LiveCopies(captured, NO_CLASSES).hasAbandonedServer(signalsStop))
+    assertThat(new LiveDeployments(captured, NO_CLASSES).hasAbandonedServer(signalsStop))
         .isEqualTo(isAbandoned);
   }
 
@@ -189,8 +191,7 @@ class CopiesTest {
   void a_switch_in_an_unloaded_war_is_never_false_but_its_fallback_can_opt_out() throws Exception {
     after("start1 unload1");
     var readings =
-        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, NO_CLASSES)
-            .withCurrentFiles();
+        new Readings(Purpose.SWITCH, PROFILE.lets(), captured, Counts.NONE, type -> {}, NO_CLASSES);
     var inWar = "flag(resource('a.properties', 'off'))";
 
     assertThat(readings.holds(OneServer.alternatives(PROFILE, inWar, "1 = 1"))).isTrue();
@@ -259,9 +260,10 @@ class CopiesTest {
   }
 
   private Object read(String field) {
+    var views = new LiveDeployments(captured, NO_CLASSES).ofProduct();
+    var message = new Purpose.Message(PROFILE, views, false, set -> Optional.empty(), false);
     var readings =
-        new Readings(PROFILE.lets(), captured, Counts.NONE, type -> {}, NO_CLASSES)
-            .withCopies(PROFILE, new LiveCopies(captured, NO_CLASSES).ofProduct());
+        new Readings(message, PROFILE.lets(), captured, Counts.NONE, type -> {}, NO_CLASSES);
     try {
       return new Gate(
               readings,

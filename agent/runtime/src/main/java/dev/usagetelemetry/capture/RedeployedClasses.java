@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Recognizes the classes of an application that is deployed again. Keeps no class loader alive, and
  * is not thread-safe.
  */
-final class ClassCopies {
+final class RedeployedClasses {
 
   private final Map<Class<?>, Boolean> classes = new WeakHashMap<>(2);
   private final Set<String> names = new HashSet<>(2);
@@ -23,19 +23,19 @@ final class ClassCopies {
   volatile boolean hasRepeatedClass;
 
   /** Adds a class, and returns whether its name is known but its class loader is new. */
-  boolean addIsNewCopy(Class<?> type) {
+  boolean addIsNewDeployment(Class<?> type) {
     if (last.get() == type || classes.containsKey(type)) {
       return false;
     }
-    var isNewCopy = !names.add(type.getName());
+    var isNewDeployment = !names.add(type.getName());
     for (var known : classes.keySet()) {
-      isNewCopy &= known.getClassLoader() != type.getClassLoader();
+      isNewDeployment &= known.getClassLoader() != type.getClassLoader();
     }
-    if (isNewCopy) {
+    if (isNewDeployment) {
       hasRepeatedClass = true;
     }
     classes.put(type, true);
     last = new WeakReference<>(type);
-    return isNewCopy;
+    return isNewDeployment;
   }
 }

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a profile has captured in one class loader, such as that of one deployed war. It refers to
- * the loader only weakly. Of the sets, a copy has only those of servers and of configurations.
+ * the loader only weakly. Of the sets, a deployment has only those of servers and of
+ * configurations.
  */
-final class Copy {
+final class Deployment {
   /** A start hook in a server's loop can bring ever new objects, which must not fill the heap. */
   private static final int MAX_REPLACED = 1_000;
 
@@ -27,7 +28,7 @@ final class Copy {
   /** The names of the captures that have signaled a start. */
   final Set<String> starts = ConcurrentHashMap.newKeySet(1);
 
-  /** Whether the server that this copy's capture has is known to have stopped. */
+  /** Whether the server that this deployment's capture has is known to have stopped. */
   private volatile boolean hasLatestStopped;
 
   /** The servers that still run, although a later one has taken their place in the capture. */
@@ -36,14 +37,14 @@ final class Copy {
   /** Whether a hook has signaled since the last stop that a server is about to start. */
   private volatile boolean isStartingAgain;
 
-  Copy(@Nullable ClassLoader loader, HostClass host, ServerRun run) {
+  Deployment(@Nullable ClassLoader loader, HostClass host, ServerRun run) {
     this.loader = new WeakReference<>(loader);
     this.host = host;
     this.queue = new ServerQueue(host);
     this.run = run;
   }
 
-  /** Records what a hook says about this copy's server. */
+  /** Records what a hook says about this deployment's server. */
   void signal(Hook hook, Class<?> woven, @Nullable Object object) {
     if (hook.meaning() == Meaning.STOPPING) {
       var condition = hook.condition();
@@ -74,7 +75,9 @@ final class Copy {
     replaced = others;
   }
 
-  /** Records a stop that the hook's condition has declined, if the server is one of this copy. */
+  /**
+   * Records a stop that the hook's condition has declined, if the server is one of this deployment.
+   */
   void recordDeclinedStop(String slot, Object server) {
     var capture = captures.get(slot);
     var others = replaced;
@@ -98,7 +101,7 @@ final class Copy {
     }
   }
 
-  /** Returns whether each server of this copy is known to have stopped. */
+  /** Returns whether each server of this deployment is known to have stopped. */
   boolean haveServersStopped() {
     var others = replaced;
     return hasLatestStopped && (others == null || others.isEmpty());
