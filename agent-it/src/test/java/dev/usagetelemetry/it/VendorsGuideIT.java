@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,8 +60,10 @@ class VendorsGuideIT {
         walkthrough.follow(block);
         if (block.language().equals("jsonc")) {
           var draft = directory.resolve("hsqldb.json");
-          var skeleton = block.text().lines().takeWhile(line -> !line.contains("configuration"));
-          assertThat(Files.readAllLines(draft)).containsSubsequence(skeleton.toList());
+          var skeleton = block.text().lines().takeWhile(line -> !line.contains("pseudonymKey"));
+          var version = block.text().lines().filter(line -> line.contains("\"version\""));
+          assertThat(Files.readAllLines(draft))
+              .containsSubsequence(Stream.concat(skeleton, version).toList());
           Files.writeString(draft, block.text());
         }
       }
@@ -70,6 +73,7 @@ class VendorsGuideIT {
       new PrintedSchema(Files.readString(directory.resolve("documents/schema/hsqldb.json")))
           .assertValid(List.of(message));
       assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
+      assertThat(directory.resolve("hsqldb-telemetry-key.txt")).isNotEmptyFile();
       terminal.stop(Terminal.RECEIVER);
 
       for (var block : FencedBlock.in(COLLECTORS_GUIDE)) {

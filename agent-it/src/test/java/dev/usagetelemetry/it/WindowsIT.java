@@ -3,17 +3,21 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
+import dev.usagetelemetry.it.artifact.Resource;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.QuietLog;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.host.EmbeddedServer;
+import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Ports;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,6 +86,30 @@ class WindowsIT {
       assertThat(tool("out", "status " + pidOf("services.exe")).err())
           .contains("not known to be a JVM");
     }
+  }
+
+  @Test
+  void a_stored_key_keeps_the_id_over_a_restart() throws IOException {
+    var folder = Files.createDirectories(prefix.resolve("drive_c/key"));
+    ClientSources.compile(Jdk.of(17).orElseThrow(), ".", "old-java/OldServer.java", folder);
+    Files.copy(Built.agent(), folder.resolve("agent.jar"));
+    Files.copy(Resource.file("/stored-key.json"), folder.resolve("shop.json"));
+    var ids = new HashSet<String>();
+    for (var start = 0; start < 2; start++) {
+      try (var receiver = new Receiver()) {
+        var agent =
+            "-javaagent:agent.jar=profiles=shop.json," + EmbeddedServer.reportingTo(receiver);
+        try (var server =
+            wine(folder, "wine", JAVA, agent, "-Dhome=C:\\key", "planted.OldServer", "serve")
+                .start()) {
+          ids.add(receiver.awaitAny().at("/cluster/nodeId").asString());
+          assertThat(folder.resolve("shop-telemetry-key.txt"))
+              .as(server.console())
+              .isNotEmptyFile();
+        }
+      }
+    }
+    assertThat(ids).singleElement().asString().hasSize(36);
   }
 
   @Test

@@ -23,6 +23,7 @@ abstract class Family {
         new ProfileFaultsIT(),
         new PolicyFaultsIT(),
         new LedgerFaultsIT(),
+        new KeyFaultsIT(),
         new MachineFaultsIT(),
         new PlainFaultsIT(),
         new TlsFaultsIT(),

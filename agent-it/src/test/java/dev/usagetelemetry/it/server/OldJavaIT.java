@@ -110,6 +110,28 @@ class OldJavaIT {
 
   @ParameterizedTest
   @MethodSource("runs")
+  void a_stored_key_keeps_the_id_over_a_restart(Run run) throws Exception {
+    var settings = "profiles=" + Resource.file("/stored-key.json") + "," + SOON;
+    var ids = new HashSet<String>();
+    for (var mode : List.of("serve", "guard")) {
+      try (var receiver = new Receiver();
+          var process =
+              program(run.jdk())
+                  .option("-Dhome=" + directory)
+                  .argument(mode)
+                  .agent(settings + receiver.url())
+                  .start()) {
+        ids.add(receiver.awaitAny().at("/cluster/nodeId").asString());
+        assertThat(directory.resolve("shop-telemetry-key.txt"))
+            .as(process.console())
+            .isNotEmptyFile();
+      }
+    }
+    assertThat(ids).singleElement().asString().hasSize(36);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
   void opted_out_it_opens_no_socket(Run run) throws Exception {
     try (var receiver = new Receiver()) {
       var command =

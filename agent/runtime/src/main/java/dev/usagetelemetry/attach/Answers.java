@@ -1,6 +1,7 @@
 package dev.usagetelemetry.attach;
 
 import dev.usagetelemetry.capture.Retention;
+import dev.usagetelemetry.model.Ids;
 import dev.usagetelemetry.model.LogText;
 import dev.usagetelemetry.model.Policy;
 import dev.usagetelemetry.model.Profile;
@@ -173,6 +174,9 @@ public final class Answers {
     }
     if (question.equals("explain")) {
       answer.writeStringProperty("rank", lower(profile.rank()));
+      if (profile.storesKey() && context.settings().ids() == Ids.PERIOD) {
+        answer.writeStringProperty("keyFile", profile.keyFile());
+      }
       others(server, answer);
       hooks("hooks", server, profile, answer);
     }

@@ -82,6 +82,7 @@ final class FieldSetFormat {
       case NONE -> "";
       case COARSE -> " (coarse)";
       case OF_ONE_RUN -> " (of one run)";
+      case OF_STORED_KEY -> " (of a stored key)";
     };
   }
 

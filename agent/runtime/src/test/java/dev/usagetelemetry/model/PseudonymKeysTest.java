@@ -3,7 +3,9 @@ package dev.usagetelemetry.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Base64;
 import java.util.Locale;
+import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,21 @@ class PseudonymKeysTest {
         .allMatch(key -> PseudonymKeys.lifetimeWith(key) == IdLifetime.PERIOD);
   }
 
+  /** Kafka and Elasticsearch write 16 random bytes in Base64, and Hadoop prefixes a UUID. */
+  @Test
+  void the_random_ids_of_real_servers_are_not_taken_for_names() {
+    var random = new Random(1);
+    for (var i = 0; i < 2000; i++) {
+      var bytes = new byte[16];
+      random.nextBytes(bytes);
+      var uuid = new UUID((random.nextLong() & ~0xF000L) | 0x4000L, random.nextLong());
+      assertThat(
+              Stream.of(
+                  Base64.getUrlEncoder().withoutPadding().encodeToString(bytes), "CID-" + uuid))
+          .allMatch(key -> PseudonymKeys.lifetimeWith(key) == IdLifetime.PERIOD);
+    }
+  }
+
   /** The UUIDs are the examples of RFC 9562 for the versions 5 and 7. */
   @ParameterizedTest
   @CsvSource({
@@ -40,7 +57,13 @@ class PseudonymKeysTest {
     "017F22E2-79B0-7CC3-98C4-DC0C0C07398F, PERIOD",
     "00000000-0000-0000-0000-000000000000, PUBLIC_KEY",
     "fifteen-letters, SHORT_KEY",
-    "sixteen--letters, PERIOD",
+    "q7Zk-2mX_w9RtB4u, PERIOD",
+    "shop-production-cluster, NAME_AS_KEY",
+    "prod-cluster-2024-eu-west-1, NAME_AS_KEY",
+    "MyProductionCluster, NAME_AS_KEY",
+    "K8S_ORDERS_CLUSTER_02, NAME_AS_KEY",
+    "db1.frankfurt.example.com:5432, NAME_AS_KEY",
+    "Produktion München Süd, NAME_AS_KEY",
     ", KEY_ABSENT"
   })
   void a_key_decides_how_long_ids_last(String key, IdLifetime lifetime) {

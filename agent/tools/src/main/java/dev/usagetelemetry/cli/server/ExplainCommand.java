@@ -38,6 +38,7 @@ public final class ExplainCommand extends AskingCommand {
       line("Next", answer.at("/nextReport").asString());
       line("Last", answer.at("/lastOutcome").asString());
     }
+    line("Key file", answer.at("/keyFile").asString(""));
     var facts = VendorFacts.ofThisJar().values();
     line("Controller", facts.getOrDefault("controller", ""));
     line("Purpose", facts.getOrDefault("purpose", ""));

@@ -53,6 +53,19 @@ record ClusterFields(
         : fields.withoutGossip();
   }
 
+  /** Returns whether a product's messages have signs of a cluster, but neither size nor members. */
+  static boolean showClustersWithoutSize(Product product) {
+    var columns = product.fields().stream().map(SchemaField::column).toList();
+    return Stream.of("configuration.clusterSize", "cluster.memberCount", "gossip")
+            .noneMatch(columns::contains)
+        && Stream.of(
+                "cluster.clusterId",
+                "database.firstEpochId",
+                "cluster.leaderId",
+                "cluster.nodeState")
+            .anyMatch(columns::contains);
+  }
+
   /** Returns a copy that treats every message as if it listed no cluster members. */
   ClusterFields withoutGossip() {
     return new ClusterFields(ids, leader, "NULL::UUID[]", "NULL::BIGINT", size, state, isCoarse);
