@@ -43,7 +43,7 @@ class PolicyIT {
   }
 
   @Test
-  void a_label_is_shown_and_reaches_the_organization_but_not_the_vendor_or_the_ledger()
+  void a_label_is_shown_and_recorded_and_reaches_the_organization_but_not_the_vendor()
       throws Exception {
     try (var theirs = new Receiver();
         var own = new Receiver();
@@ -53,9 +53,12 @@ class PolicyIT {
       assertThat(own.headerFields())
           .contains("usage-telemetry-service: " + LABEL, "authorization: Bearer s3cret");
       assertThat(theirs.headerFields()).isEmpty();
-      assertThat(own.bodies() + Files.readString(directory.resolve("ledger")))
-          .contains("uptime")
-          .doesNotContain(LABEL, "s3cret");
+      assertThat(own.bodies().toString()).contains("uptime").doesNotContain(LABEL, "s3cret");
+      assertThat(Files.readString(directory.resolve("ledger")))
+          .contains("\"service\":\"" + LABEL + "\"")
+          .doesNotContain("s3cret");
+      assertThat(AgentTool.in(directory).succeed("ledger view ledger"))
+          .contains("with the service label " + LABEL);
       assertThat(process.console() + new EventStore(directory).log())
           .contains("The data is labeled with the service name \"" + LABEL + "\".")
           .contains(

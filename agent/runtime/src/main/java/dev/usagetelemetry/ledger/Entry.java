@@ -47,6 +47,7 @@ public record Entry(
    * @param consent the decision in words
    * @param fields the name (a hash) of the message's set of fields
    * @param endpoint where the message may be sent; empty if it may not
+   * @param service the service label that goes with the message; empty for none
    * @param allowedEndpoints the only URLs to which a policy lets the message go, also from another
    *     machine; empty for any
    * @param optOuts the names of the opt-out variables, first the one that operators are told to
@@ -56,6 +57,7 @@ public record Entry(
       String consent,
       String fields,
       String endpoint,
+      String service,
       List<String> allowedEndpoints,
       List<String> optOuts) {
     public Evidence {
@@ -105,6 +107,7 @@ public record Entry(
             json.writeStringProperty("consent", evidence.consent());
             json.writeStringProperty("fields", evidence.fields());
             json.writeStringProperty("endpoint", evidence.endpoint());
+            json.writeStringProperty("service", evidence.service());
             if (!evidence.allowedEndpoints().isEmpty()) {
               json.writeArrayPropertyStart("allowedEndpoints");
               evidence.allowedEndpoints().forEach(json::writeString);

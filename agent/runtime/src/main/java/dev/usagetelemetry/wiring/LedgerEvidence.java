@@ -6,7 +6,9 @@ import dev.usagetelemetry.ledger.Ledger;
 import dev.usagetelemetry.ledger.LedgerRecorder;
 import dev.usagetelemetry.model.Endpoint;
 import dev.usagetelemetry.model.ProfileHeader;
+import dev.usagetelemetry.model.ServiceLabel;
 import dev.usagetelemetry.schedule.CycleListener;
+import dev.usagetelemetry.settings.Settings;
 import java.io.File;
 import java.time.Clock;
 import java.util.Collection;
@@ -27,15 +29,23 @@ final class LedgerEvidence {
         new Ledger(file.toPath()),
         header.id(),
         consent ->
-            of(consent, reporter.messages().fields(), context.consent().optOutVariables(header)),
+            of(
+                consent,
+                context.settings(),
+                reporter.messages().fields(),
+                context.consent().optOutVariables(header)),
         Clock.systemUTC());
   }
 
-  private static Entry.Evidence of(Consent consent, String fields, Collection<String> optOuts) {
+  private static Entry.Evidence of(
+      Consent consent, Settings settings, String fields, Collection<String> optOuts) {
+    var granted = consent.asGranted();
+    var isLabeled = granted != null && granted.allowsLabel();
     return new Entry.Evidence(
         consent.describe(),
         fields,
-        consent instanceof Consent.Granted granted ? granted.endpoint().toString() : "",
+        granted == null ? "" : granted.endpoint().toString(),
+        isLabeled ? settings.service().map(ServiceLabel::text).orElse("") : "",
         consent.limits().endpoints().stream().map(Endpoint::toString).sorted().toList(),
         List.copyOf(optOuts));
   }

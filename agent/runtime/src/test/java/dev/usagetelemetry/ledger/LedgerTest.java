@@ -485,7 +485,12 @@ class LedgerTest {
 
   private static Evidence evidence(Consent consent) {
     return new Evidence(
-        consent.describe(), "0123456789abcdef", "", List.of(), List.of("KAFKA_TELEMETRY_OPTOUT"));
+        consent.describe(),
+        "0123456789abcdef",
+        "",
+        "",
+        List.of(),
+        List.of("KAFKA_TELEMETRY_OPTOUT"));
   }
 
   private static Entry entry() {
