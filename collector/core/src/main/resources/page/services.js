@@ -150,20 +150,13 @@
     return button;
   }
 
-  // Says only which version fixes what. The versions of a service's parts may not run together, so it advises no upgrade.
-  function fixes(part) {
-    var solved = part.findings.filter(function (finding) { return finding.isSolved; }).length;
-    if (!part.target) { return 'no fixed version is known'; }
-    return part.target + ' fixes ' + (solved < part.findings.length ? solved + ' of ' + part.findings.length : solved === 1 ? 'it' : 'all ' + solved);
-  }
-
-  function listFinding(list, finding, part) {
+  function listFinding(list, finding) {
     var item = add(list, 'li');
     add(add(item, 'span'), 'b', finding.severity, 'pill ' + TONES[finding.severity]);
     var id = add(add(item, 'span'), finding.link ? 'a' : 'span', finding.id);
     if (finding.link) { Object.assign(id, { href: finding.link, target: '_blank', rel: 'noreferrer' }); }
     add(add(item, 'span', finding.summary + ' '), 'small', finding.artifacts.concat(finding.aliases).join(', '));
-    add(item, 'span', finding.fix ? 'fixed in ' + finding.fix : finding.isSolved ? 'not in ' + part.target : 'no known fix', 'soft');
+    add(item, 'span', finding.fix, 'soft');
   }
 
   // The advisories get a row of their own below the service, which gives them the table's whole width.
@@ -171,9 +164,9 @@
     row.list = Object.assign(document.createElement('tr'), { className: 'findings' });
     var cell = Object.assign(row.list.insertCell(), { colSpan: row.element.cells.length });
     row.vulnerable.forEach(function (part) {
-      add(cell, 'h3', [part.name, part.version].join(' ').trim() + ': ' + fixes(part));
+      add(cell, 'h3', [part.name, part.version].join(' ').trim() + ': ' + part.fixes);
       var list = add(cell, 'ul');
-      part.findings.forEach(function (finding) { listFinding(list, finding, part); });
+      part.findings.forEach(function (finding) { listFinding(list, finding); });
     });
     row.list.hidden = row.element.hidden;
     row.element.after(row.list);
@@ -198,7 +191,7 @@
       SEVERITIES.map(function (name) { return [name, count(Array.from(findings.values()).filter(function (each) { return each === name; }).length)]; }),
       [
         ['worst advisory', findings.keys().next().value],
-        ['fixed in', row.vulnerable.map(function (part) { return part.name + ' ' + (part.target || '(no known fix)'); }).join(', ')],
+        ['fixed in', row.vulnerable.map(function (part) { return part.name + ' ' + (part.target || '(' + part.fixes + ')'); }).join(', ')],
         ['not checked', row.unchecked], ['support', row.support], ['support ended for', row.ended],
         ['next end of support', row.nextEnd], ['next end is for', row.ending],
         ['last day', row.element.querySelector('time').textContent], ['silent', row.isSilent ? 'yes' : 'no']

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
 
-  /** An advisory, with the version that fixes it for some running version. */
+  /** An advisory, with the words that say which version fixes it for some running version. */
   record Finding(
       String id,
       List<String> aliases,
@@ -28,15 +28,16 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
       String severity,
       String summary,
       String link,
-      String fix,
-      boolean isSolved) {}
+      String fix) {}
 
   /**
    * One version of a product, a component, a library or Java.
    *
-   * @param target the version to upgrade to; empty if none is needed or known
+   * @param target the lowest version without a fixable advisory; empty if none is needed or known
+   * @param fixes says what that version fixes
    */
-  record Part(String name, @Nullable String version, String target, List<Integer> findings) {}
+  record Part(
+      String name, @Nullable String version, String target, String fixes, List<Integer> findings) {}
 
   /**
    * One row of the table.
@@ -69,7 +70,7 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
       var running =
           Stream.of(List.of(stack.product()), stack.components(), List.of(stack.java()))
               .flatMap(List::stream)
-              .map(part -> index(parts, new Part(part.name(), part.version(), "", List.of())))
+              .map(part -> index(parts, new Part(part.name(), part.version(), "", "", List.of())))
               .toList();
       var vulnerable =
           stack.vulnerable().stream()
@@ -99,11 +100,23 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
         vulnerable.part().name(),
         vulnerable.part().version(),
         Objects.toString(upgrade.target(), ""),
-        upgrade.findings().stream().map(each -> index(findings, finding(each))).toList());
+        fixes(upgrade),
+        upgrade.findings().stream().map(each -> index(findings, finding(each, upgrade))).toList());
   }
 
-  private static Finding finding(Upgrade.Finding finding) {
+  /** Advises no upgrade, because the fixed versions of a service's parts may not run together. */
+  private static String fixes(Upgrade upgrade) {
+    var all = upgrade.findings().size();
+    var solved = upgrade.findings().stream().filter(Upgrade.Finding::isSolved).count();
+    var count = solved < all ? solved + " of " + all : all == 1 ? "it" : "all " + all;
+    return upgrade.target() == null
+        ? "no fixed version is known"
+        : upgrade.target() + " fixes " + count;
+  }
+
+  private static Finding finding(Upgrade.Finding finding, Upgrade upgrade) {
     var advisory = finding.advisory();
+    var withoutFix = finding.isSolved() ? "not in " + upgrade.target() : "no known fix";
     return new Finding(
         advisory.id(),
         advisory.aliases(),
@@ -111,8 +124,7 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
         WhoIsExposed.word(advisory.severity()),
         advisory.summary(),
         advisory.link(),
-        Objects.toString(finding.fix(), ""),
-        finding.isSolved());
+        finding.fix() == null ? withoutFix : "fixed in " + finding.fix());
   }
 
   private static <T> int index(Map<T, Integer> indexes, T value) {
