@@ -37,7 +37,10 @@ public final class JobServer {
 
   /** Puts job-server.jar and job-server.json into a folder, and the jar also into lib. */
   public static void buildInto(Path folder, Terminal terminal) throws IOException {
-    var page = FencedBlock.in(Built.documents().resolve("profiles.md"));
+    var page =
+        FencedBlock.in(Built.documents().resolve("profiles.md")).stream()
+            .filter(block -> block.heading().equals("An example"))
+            .toList();
     Files.writeString(folder.resolve("JobServer.java"), program(page.get(0).text()));
     Files.writeString(folder.resolve("job-server.json"), page.get(1).text());
     terminal.run(
