@@ -89,9 +89,7 @@ public final class JobMq {
 
   public ResultTable ask(String sql, int minGroup) throws Exception {
     var maker = new FiguresMaker(data, products, Policies.of(new Threshold(minGroup)));
-    var query =
-        new Query(
-            data.scratch(), products, days -> maker.make(days, TODAY), new Threshold(minGroup));
+    var query = new Query(data, products, days -> maker.make(days, TODAY), new Threshold(minGroup));
     return new Archive(data, products).read(TODAY, null, files -> query.answer(sql, files, TODAY));
   }
 }

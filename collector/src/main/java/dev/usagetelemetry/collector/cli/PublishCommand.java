@@ -7,7 +7,7 @@ import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
-import dev.usagetelemetry.collector.figures.losses.Note;
+import dev.usagetelemetry.collector.figures.losses.Finding;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.folder.Scratch;
@@ -173,25 +173,10 @@ final class PublishCommand implements Callable<Integer> {
             null,
             files -> {
               var figures = maker.make(files, today);
-              // An alert is for the vendor, so it also watches the nodes that the page must hide.
-              var watched =
-                  !alerts.isEmpty() && hidesNodes(figures)
-                      ? List.of(
-                          figures,
-                          new FiguresMaker(data, chosen, policy.forAlerts()).make(files, today))
-                      : List.of(figures);
-              return new Result(figures, met(watched));
+              var findings = alerts.isEmpty() ? List.<Finding>of() : maker.watch(files, today);
+              return new Result(
+                  figures,
+                  alerts.stream().flatMap(rule -> rule.met(findings).stream()).distinct().toList());
             });
-  }
-
-  private static boolean hidesNodes(Figures figures) {
-    return figures.notes().stream().anyMatch(note -> note.cause() == Note.Cause.LARGE_INSTALLATION);
-  }
-
-  private List<String> met(List<Figures> watched) {
-    return alerts.stream()
-        .flatMap(rule -> watched.stream().map(rule::met).flatMap(List::stream))
-        .distinct()
-        .toList();
   }
 }

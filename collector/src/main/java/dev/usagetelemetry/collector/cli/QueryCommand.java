@@ -1,7 +1,11 @@
 package dev.usagetelemetry.collector.cli;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.usagetelemetry.collector.figures.Detail;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
 import dev.usagetelemetry.collector.figures.losses.DayNotes;
+import dev.usagetelemetry.collector.figures.losses.Note;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.KeptSchemas;
 import dev.usagetelemetry.collector.query.Query;
@@ -16,9 +20,12 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,10 +74,12 @@ final class QueryCommand implements Callable<Integer> {
 
   @Mixin private FigureOptions figureOptions;
 
+  private final Set<Note> printed = new HashSet<>();
+
   @Override
   public Integer call() throws Exception {
     if (list) {
-      ReadyQuery.all().forEach(QueryCommand::print);
+      ReadyQuery.all().forEach(QueryCommand::describe);
       return 0;
     }
     var messages = folder == null ? null : TypedPath.messages(folder);
@@ -93,43 +102,51 @@ final class QueryCommand implements Callable<Integer> {
           spec.commandLine(), "there is no ready query '" + query + "': --list shows them");
     }
     var sql = ready.map(ReadyQuery::sql).orElse(query);
-    var result = answer(sql, messages, products);
+    var result = answer(sql, ready.isPresent(), messages, products);
     System.out.print(csv ? result.csv() : result.text());
+    result.notesFor(sql).forEach(this::print);
     return 0;
   }
 
-  private static void print(ReadyQuery ready) {
+  /** Prints a note once. A result has no place for it, so it goes to standard error. */
+  private void print(Note note) {
+    if (printed.add(note)) {
+      var parts = Stream.of("query", note.product(), note.field(), note.words());
+      spec.commandLine()
+          .getErr()
+          .println(parts.filter(part -> !part.isEmpty()).collect(joining(": ")));
+    }
+  }
+
+  private static void describe(ReadyQuery ready) {
     System.out.printf(
         "%-16s %s%s%n",
         ready.name(), ready.about(), ready.needsNodes() ? " (needs --min-group 1)" : "");
   }
 
-  private ResultTable answer(String sql, DataFolder messages, Products products)
+  private ResultTable answer(String sql, boolean isReady, DataFolder messages, Products products)
       throws IOException, SQLException, InterruptedException {
     var today = LocalDate.now(Clock.systemUTC());
 
-    // A query's result has no place for the note about days dated in the future, so it goes to
-    // standard error.
-    DayNotes.future(messages, today)
-        .ifPresent(note -> spec.commandLine().getErr().println("query: " + note.words()));
+    DayNotes.future(messages, today).ifPresent(this::print);
     var policy = figureOptions.policy(products);
     // Compute figures only for the chosen product. The files of other products are not read, so
     // their days would be reported as damaged.
     var chosen = product == null ? products : products.only(List.of(product));
-    var maker = new FiguresMaker(messages, chosen, policy);
+    var maker =
+        new FiguresMaker(messages, chosen, policy, Detail.of(table -> Query.mayRead(sql, table)));
     var answering =
-        new Query(
-            messages.scratch(), products, files -> maker.make(files, today), policy.threshold());
+        new Query(messages, products, files -> maker.make(files, today), policy.threshold());
     Archive.Reading<ResultTable> reading = files -> answering.answer(sql, files, today);
-    var hidesLabels = policy.threshold().hidesNothing() && !policy.withServices();
+    // No ready query selects a label.
+    var hidesLabels = policy.threshold().hidesNothing() && !policy.withServices() && !isReady;
     return new Archive(messages, products)
         .read(
             today,
             policy.threshold().hidesNothing(),
             null,
             files -> {
-              DayNotes.missingToday(messages)
-                  .ifPresent(note -> spec.commandLine().getErr().println("query: " + note.words()));
+              DayNotes.missingToday(messages).ifPresent(this::print);
               return hidesLabels
                   ? ServiceColumns.hiddenFrom(reading, only(files, products), messages.scratch())
                   : reading.of(only(files, products));

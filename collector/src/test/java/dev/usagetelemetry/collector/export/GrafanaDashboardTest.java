@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the dashboard in docs/grafana.json. */
 class GrafanaDashboardTest {
@@ -38,6 +39,13 @@ class GrafanaDashboardTest {
       var misspelled = dashboard.replace("\"displayMode\": \"list\"", "\"displayMode\": \"lists\"");
       assertThat(validator.validate(misspelled, InputFormat.JSON)).isNotEmpty();
     }
+  }
+
+  @Test
+  void a_panel_without_a_number_does_not_claim_that_there_is_nothing() {
+    assertThat(JsonMapper.shared().readTree(dashboard).findValuesAsString("noValue"))
+        .isNotEmpty()
+        .allMatch(text -> text.startsWith("Hidden") || text.equals("Not counted separately"));
   }
 
   @Test

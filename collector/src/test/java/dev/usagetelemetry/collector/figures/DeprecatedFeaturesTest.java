@@ -60,8 +60,8 @@ class DeprecatedFeaturesTest {
             page.indexOf("</figure>", page.indexOf("Can we remove it?")));
     assertThat(part.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " "))
         .containsSubsequence(
-            "Debian In use 14 to 24% of installations Periods 7 days: 40 of 205 installations"
-                + " 14 days: 40 of 205 installations",
+            "Debian In use 14 to 24% of installations Periods 7 days: about 40 of 205 installations"
+                + " 14 days: about 40 of 205 installations",
             "Last used on 2026-11-26. Note: No schema names the release",
             "TLS To be removed in 9.0. In use fewer than 20 installations A week earlier: 100%"
                 + " Periods 7 days: fewer than 20 installations 14 days: 205 of 205 installations"

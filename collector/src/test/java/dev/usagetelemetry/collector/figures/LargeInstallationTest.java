@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.Policies;
-import dev.usagetelemetry.collector.alert.Rule;
 import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.chart.Row;
@@ -29,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,8 +72,7 @@ class LargeInstallationTest {
   @CsvSource({"19, 20, true", "20, 20, false", "4, 5, true", "5, 5, false", "60, 1, true"})
   void nodes_are_shown_unless_one_installation_has_more_than_the_next_ones_together(
       int size, int minGroup, boolean isShown) throws Exception {
-    store(folder, 1, 120, size);
-
+    store(folder, 1, 200, size);
     var metrics = FigureMetrics.text(figures(folder, minGroup));
 
     assertThat(metrics.contains("_nodes{")).isEqualTo(isShown);
@@ -101,14 +100,21 @@ class LargeInstallationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "120, ''",
-    "50, 'Apache Kafka: 51 installations on 2026-11-26, after 121 a week before'"
+    "120, 20, 60 45, false",
+    "120, 20, 6 6 6, false",
+    "120, 20, 6 6 5, true",
+    "162, 20, 6 6 6, false",
+    "163, 20, 6 6 6, true",
+    "120, 20, 30 30 30 30 30 30, true",
+    "120, 12, 9 9, false",
+    "120, 11, 9 9, true"
   })
-  void the_alert_watches_the_installations_too(int left, String alert) throws Exception {
-    store(folder, 8, 120, 60);
-    store(folder, 1, left, 60);
+  void nodes_are_hidden_if_the_largest_few_have_more_than_the_next_ones_and_a_tenth_of_all(
+      int singles, int minGroup, String clusters, boolean isShown) throws Exception {
+    store(folder, 1, singles, Stream.of(clusters.split(" ")).mapToInt(Integer::parseInt).toArray());
 
-    assertThat(String.join("", Rule.of("dip").met(figures(folder, 20)))).isEqualTo(alert);
+    assertThat(FigureMetrics.text(figures(folder, minGroup)).contains("_nodes{"))
+        .isEqualTo(isShown);
   }
 
   @Test
@@ -151,25 +157,32 @@ class LargeInstallationTest {
 
         var reporters = Reporters.of(kafka, messages, Policies.of(new Threshold(20)));
 
-        assertThat(reporters.dominance().hidesAnySince(days.from())).as("seed %d", seed).isFalse();
+        assertThat(reporters.threshold().since(days.from()).hidesNodes())
+            .as("seed %d", seed)
+            .isFalse();
       }
     }
   }
 
-  private void store(Path data, int daysAgo, int singles, int large) throws Exception {
+  private void store(Path data, int daysAgo, int singles, int... clusters) throws Exception {
     var reader = new MessageReader(BUILT_IN, new UnknownFields(new SimpleMeterRegistry()));
     var messages = new ArrayList<StoredMessage>();
-    for (var node = 0; node < singles + large; node++) {
+    for (var node = 0; node < singles; node++) {
       var json =
-          node < singles
-              ? BROKER.formatted(
-                  List.of("4.4.0", "4.3.1", "3.9.1").get(node % 3),
-                  ids(node, node),
-                  1,
-                  node % 2 == 0,
-                  node % 5 < 3 ? 21 : 17)
-              : BROKER.formatted("3.9.1", ids(1000 + node - singles, 1000), large, true, 17);
+          BROKER.formatted(
+              List.of("4.4.0", "4.3.1", "3.9.1").get(node % 3),
+              ids(node, node),
+              1,
+              node % 2 == 0,
+              node % 5 < 3 ? 21 : 17);
       messages.add(reader.read("kafka", json.getBytes(UTF_8)));
+    }
+    for (var at = 0; at < clusters.length; at++) {
+      var leader = 1000 * (at + 1);
+      for (var node = leader; node < leader + clusters[at]; node++) {
+        var json = BROKER.formatted("3.9.1", ids(node, leader), clusters[at], true, 17);
+        messages.add(reader.read("kafka", json.getBytes(UTF_8)));
+      }
     }
     try (var store = DayFiles.withoutExpiry(DataFolder.in(data), BUILT_IN)) {
       store.store(TODAY.minusDays(daysAgo), messages);

@@ -75,8 +75,7 @@ class EveryProfileTest {
         FROM nodes JOIN products p USING (product) JOIN headlines USING (product)
         WHERE headline = 'installations' GROUP BY 1
         """;
-    var query =
-        new Query(data.scratch(), BUILT_IN, days -> maker.make(days, DAY), new Threshold(1));
+    var query = new Query(data, BUILT_IN, days -> maker.make(days, DAY), new Threshold(1));
     var rows =
         new Archive(data, BUILT_IN).read(DAY, null, files -> query.answer(sql, files, DAY)).rows();
 

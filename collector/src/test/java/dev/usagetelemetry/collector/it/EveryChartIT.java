@@ -115,7 +115,7 @@ class EveryChartIT {
   }
 
   private static void requireFirstScreen(String text, Situation situation, boolean hidesNodes) {
-    assertThat(text.contains("a single large installation")).isEqualTo(hidesNodes);
+    assertThat(text.contains("a few large installations")).isEqualTo(hidesNodes);
     switch (situation) {
       case ORDINARY ->
           assertThat(text)

@@ -244,6 +244,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             Counted.SERVERS,
             null,
             List.of(),
+            List.of(),
             List.of());
 
     assertThat(dom(product, COLORS))
@@ -351,6 +352,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         null,
         Counted.SERVERS,
         null,
+        List.of(),
         List.of(),
         List.of());
   }

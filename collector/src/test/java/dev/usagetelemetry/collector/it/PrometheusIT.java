@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.StoredDays;
 import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.intake.LabeledMessages;
@@ -23,6 +24,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,57 @@ class PrometheusIT {
                 () ->
                     ask("telemetry_reload_failed{job='collector'} == 0").size() == 3
                         && !ask("ALERTS{alertname='CollectorGetsNoMessages'}").isEmpty());
+      } finally {
+        prometheus.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  @Test
+  void a_product_whose_nodes_are_hidden_can_be_chosen_and_its_bars_count_installations()
+      throws Exception {
+    var data = temporary.resolve("data");
+    var brokers =
+        IntStream.range(0, 121)
+            .mapToObj(
+                at ->
+                    at < 100
+                        ? StoredDays.broker("4.4.0", at, 0, 1)
+                        : StoredDays.broker("4.4.0", 999, at - 100, 21));
+    new StoredDays(data)
+        .store("kafka", LocalDate.now(ZoneOffset.UTC).minusDays(1), brokers.toList());
+    try (var collector = RunningCollector.start(List.of(Access.PASSWORD + "=s3cret"), data)) {
+      var prometheus = start(collector);
+      try {
+        await()
+            .atMost(Duration.ofMinutes(3))
+            .ignoreExceptions()
+            .until(() -> ask("usage_telemetry_headline{headline='installations'}").size() == 2);
+
+        var text = Files.readString(Path.of("../docs/grafana.json"));
+        var dashboard =
+            JsonMapper.shared()
+                .readTree(
+                    text.replace("$job", "usage")
+                        .replace("$instance", "second")
+                        .replace("$product", "kafka")
+                        .replace("$field", "version"));
+        for (var variable : dashboard.at("/templating/list").valueStream().skip(1).toList()) {
+          var selector =
+              variable
+                  .at("/query/query")
+                  .stringValue()
+                  .replaceFirst("\\w+\\((.*?)(, \\w+)?\\)", "$1");
+          assertThat(ask(selector)).as(selector).isNotEmpty();
+        }
+        var bars =
+            dashboard
+                .at("/panels/7/targets")
+                .valueStream()
+                .map(each -> each.path("expr").stringValue())
+                .toList();
+        assertThat(ask(bars.get(0))).isEmpty();
+        assertThat(ask(bars.get(1)).at("/0/value/1").stringValue()).isEqualTo("101");
       } finally {
         prometheus.destroyForcibly().waitFor();
       }

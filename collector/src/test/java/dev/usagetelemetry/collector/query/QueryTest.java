@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.figures.Detail;
+import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.chart.Table;
 import dev.usagetelemetry.collector.fleet.Fleet;
 import dev.usagetelemetry.collector.fleet.PastDays;
 import dev.usagetelemetry.collector.fleet.Truth;
@@ -25,6 +29,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -62,7 +67,8 @@ class QueryTest {
       days.store(fleet, FIRST, FIRST.plusDays(1), stored -> {});
       days.store(fleet, TODAY.minusDays(9), TODAY, stored -> {});
     }
-    figures = Map.of(1, figures(1), 20, figures(20));
+    figures =
+        Map.of(1, figures(1, Set.of(Detail.values())), 20, figures(20, Set.of(Detail.values())));
   }
 
   static List<ReadyQuery> ready() {
@@ -77,6 +83,22 @@ class QueryTest {
     if (!List.of("large", "dips", "changes").contains(ready.name())) {
       assertThat(answer.rows()).isNotEmpty();
     }
+  }
+
+  static List<Table> tables() {
+    return Exports.TABLES;
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("tables")
+  void a_table_lacks_nothing_if_only_its_own_details_are_computed(Table table) throws Exception {
+    var some = Exports.of(figures(20, Detail.of(table::equals)));
+    var all = Exports.of(requireNonNull(figures.get(20)));
+
+    assertThat(some.rows(table))
+        .map(Row::values)
+        .as(table.name())
+        .isEqualTo(all.rows(table).stream().map(Row::values).toList());
   }
 
   @Test
@@ -151,8 +173,7 @@ class QueryTest {
       store.store(LAST, List.of(new StoredMessage("kafka", new UUID(0, 1), "{}")));
     }
     var maker = new FiguresMaker(unpacked, BUILT_IN, Policies.of(new Threshold(20)));
-    var query =
-        new Query(unpacked.scratch(), BUILT_IN, days -> maker.make(days, TODAY), new Threshold(20));
+    var query = new Query(unpacked, BUILT_IN, days -> maker.make(days, TODAY), new Threshold(20));
     var sql = "FROM read_parquet(current_setting('temp_directory') || '%s')".formatted(files);
 
     assertThatThrownBy(
@@ -176,18 +197,19 @@ class QueryTest {
         .endsWith("\"3.1\",\"'3.10\",\"'4.0\",\"3.12.10\",\"'12e4567\",3.1\r\n");
   }
 
-  private static Figures figures(int minGroup) throws Exception {
+  private static Figures figures(int minGroup, Set<Detail> details) throws Exception {
     var policy = Policies.of(new Threshold(minGroup), List.of("configuration.insecure"), false);
     var record = Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=4.2.0");
     var file = Files.writeString(folder.resolve("osv.json"), record);
     var advisories = Osv.read("kafka", file, BUILT_IN, warning -> {});
-    var maker = new FiguresMaker(data, BUILT_IN, Policies.withAdvisories(policy, advisories));
+    var maker =
+        new FiguresMaker(data, BUILT_IN, Policies.withAdvisories(policy, advisories), details);
     return new Archive(data, BUILT_IN).read(TODAY, null, files -> maker.make(files, TODAY));
   }
 
   private static ResultTable ask(String sql, int minGroup) throws Exception {
     var shown = requireNonNull(figures.get(minGroup));
-    var query = new Query(data.scratch(), BUILT_IN, files -> shown, shown.threshold());
+    var query = new Query(data, BUILT_IN, files -> shown, shown.threshold());
     return new Archive(data, BUILT_IN).read(TODAY, null, files -> query.answer(sql, files, TODAY));
   }
 }

@@ -43,6 +43,18 @@ public final class Exports {
           "What has changed since a month before",
           List.of(Table.PRODUCT, new Column("words", "VARCHAR", "a sentence with its figures")));
 
+  /**
+   * The days that the chart of nodes lacks for too few messages, for the ready query {@code dips}.
+   */
+  private static final Table DAYS_WITH_FEW_NODES =
+      new Table(
+          "_days_with_few_nodes",
+          "",
+          List.of(
+              Table.PRODUCT,
+              new Column("day", "DATE", ""),
+              new Column("fewer_than", "BIGINT", "")));
+
   public static final List<Metric> METRICS =
       Stream.of(
               List.of(NODES),
@@ -59,7 +71,7 @@ public final class Exports {
   /** The tables of the command {@code query}. They hide the same small groups as the page. */
   public static final List<Table> TABLES =
       Stream.of(
-              List.of(PRODUCTS, CHANGES),
+              List.of(PRODUCTS, CHANGES, DAYS_WITH_FEW_NODES),
               ChartExport.TABLES,
               UseExport.TABLES,
               FieldExport.TABLES,
@@ -74,7 +86,14 @@ public final class Exports {
 
   public static Export of(Figures figures) {
     var export = new Export();
-    figures.products().forEach(product -> add(product, export));
+    for (var product : figures.products()) {
+      add(product, export);
+      for (var day : product.daysWithFewNodes()) {
+        export.add(
+            DAYS_WITH_FEW_NODES,
+            Row.named(product.id()).withDate(day).with(figures.threshold().limit()));
+      }
+    }
     Optional.ofNullable(figures.inventory()).ifPresent(all -> InventoryExport.add(all, export));
     Optional.ofNullable(figures.services())
         .ifPresent(all -> ServicesExport.add(all, figures.threshold(), export));

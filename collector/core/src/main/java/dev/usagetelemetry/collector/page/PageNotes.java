@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Chart;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.losses.Note;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,13 +17,15 @@ import java.util.stream.Stream;
  * Decides where on the page each note about missing data is shown.
  *
  * @param above the sentences at the top of the page, which no section repeats
+ * @param today the day on which the figures were made
  */
-record PageNotes(List<Note> notes, List<String> above) {
+record PageNotes(List<Note> notes, List<String> above, LocalDate today) {
 
   static PageNotes of(Figures figures, Figures.ProductFigures product) {
     return new PageNotes(
         figures.notes().stream().filter(note -> note.product().equals(product.id())).toList(),
-        Stream.concat(gaps(figures).stream(), stale(figures).stream()).toList());
+        Stream.concat(gaps(figures).stream(), stale(figures).stream()).toList(),
+        figures.made());
   }
 
   /**
@@ -30,7 +33,7 @@ record PageNotes(List<Note> notes, List<String> above) {
    * top of the page, because a product whose only day is damaged has no section.
    */
   static List<String> gaps(Figures figures) {
-    return new PageNotes(figures.notes(), List.of())
+    return new PageNotes(figures.notes(), List.of(), figures.made())
         .words(
             note ->
                 note.cause() == Note.Cause.DAMAGED_DAYS
@@ -53,7 +56,7 @@ record PageNotes(List<Note> notes, List<String> above) {
             .filter(any -> stops.size() == figures.products().size())
             .map(product -> stops.get(product.id()));
     var downloads =
-        new PageNotes(figures.notes(), List.of())
+        new PageNotes(figures.notes(), List.of(), figures.made())
             .words(note -> note.cause() == Note.Cause.STALE_DOWNLOAD);
     return Stream.concat(last.stream(), downloads.stream()).toList();
   }
@@ -64,6 +67,14 @@ record PageNotes(List<Note> notes, List<String> above) {
 
   boolean isSilent() {
     return notes.stream().anyMatch(note -> note.cause() == Note.Cause.SILENT_PRODUCT);
+  }
+
+  /**
+   * Returns whether the messages have stopped, and none of the last 7 days shows a feature's use.
+   */
+  boolean isSilentAbout(DeprecatedFeature feature) {
+    var last = feature.lastUse();
+    return isSilent() && (last == null || last.until().isBefore(today.minusWeeks(1)));
   }
 
   /**
@@ -91,6 +102,9 @@ record PageNotes(List<Note> notes, List<String> above) {
   List<String> atTheTop(Figures.ProductFigures product) {
     var top = new ArrayList<String>();
     for (var note : notes) {
+      if (note.cause() == Note.Cause.EARLIER_FEW_MESSAGES) {
+        continue;
+      }
       if (note.field().isEmpty()) {
         top.add(note.words());
       } else if (product.charts().stream().noneMatch(chart -> note.isAbout(chart.id()))) {
@@ -105,7 +119,11 @@ record PageNotes(List<Note> notes, List<String> above) {
   }
 
   List<String> beside(Chart chart) {
-    return words(note -> note.isAbout(chart.id()));
+    var isOverTime = chart.kind() == Chart.Kind.LINE || chart.kind() == Chart.Kind.STACK;
+    return words(
+        note ->
+            note.isAbout(chart.id())
+                || (isOverTime && note.cause() == Note.Cause.EARLIER_FEW_MESSAGES));
   }
 
   /**

@@ -28,6 +28,11 @@ public record Users(Part all, Part reporting, Part users) {
       return new Part(seen + other.seen, size + other.size, installations + other.installations);
     }
 
+    Part minus(Part other) {
+      return new Part(
+          seen - other.seen, size - other.size, Math.max(0, installations - other.installations));
+    }
+
     Part max(Part other) {
       return new Part(
           Math.max(seen, other.seen),
@@ -69,6 +74,16 @@ public record Users(Part all, Part reporting, Part users) {
     var factor = all.size == 0 || Math.abs(all.size - total) < 1e-6 ? 1 : total / all.size;
     var using = factor > 1 && users.seen < reporting.seen ? users : users.times(factor);
     return new Users(all.times(factor), reporting.times(factor), using);
+  }
+
+  /**
+   * Returns these counts, given the installations whose latest messages lack the feature's field. A
+   * user still counts as reporting it.
+   */
+  Users withSilent(Part silent) {
+    var rest = all.minus(silent);
+    var seen = rest.size < 1e-6 ? 0 : reporting.seen;
+    return new Users(all, new Part(seen, rest.size, rest.installations).max(users), users);
   }
 
   /**

@@ -1,5 +1,8 @@
 package dev.usagetelemetry.collector.query;
 
+import static java.util.stream.Collectors.toSet;
+
+import dev.usagetelemetry.collector.figures.losses.Note;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The result of a query, which can be printed as a text table or as CSV.
  *
  * @param rows each value is a number, a string, or null
+ * @param notes the page's notes about the data that the query has read
  */
-public record ResultTable(List<String> columns, List<List<@Nullable Object>> rows) {
+public record ResultTable(
+    List<String> columns, List<List<@Nullable Object>> rows, List<Note> notes) {
 
   /**
    * Matches ASCII control characters. The text table replaces them, because a terminal would act on
@@ -32,7 +37,7 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
   private static final Pattern LOSSY_NUMBER =
       Pattern.compile("\\d+\\.\\d*0|0\\d+(\\.\\d+)?|\\d+e\\d+");
 
-  static ResultTable of(ResultSet answer) throws SQLException {
+  static ResultTable of(ResultSet answer, List<Note> notes) throws SQLException {
     var described = answer.getMetaData();
     var columns = new ArrayList<String>();
     for (var column = 1; column <= described.getColumnCount(); column++) {
@@ -47,7 +52,26 @@ public record ResultTable(List<String> columns, List<List<@Nullable Object>> row
       }
       rows.add(row);
     }
-    return new ResultTable(columns, rows);
+    return new ResultTable(columns, rows, notes);
+  }
+
+  /**
+   * Returns the notes about whole products, and those about a field that the SQL or a cell names.
+   */
+  public List<Note> notesFor(String sql) {
+    var texts =
+        rows.stream()
+            .flatMap(List::stream)
+            .filter(String.class::isInstance)
+            .map(String::valueOf)
+            .collect(toSet());
+    return notes.stream()
+        .filter(
+            note ->
+                note.field().isEmpty()
+                    || sql.contains("'" + note.field())
+                    || texts.stream().anyMatch(note::isAbout))
+        .toList();
   }
 
   public String text() {

@@ -1,12 +1,16 @@
 package dev.usagetelemetry.collector.suppression;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 
+import dev.usagetelemetry.collector.duckdb.Relation;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +62,24 @@ public final class Breakdown {
     return Optional.ofNullable(blurred);
   }
 
+  /**
+   * Counts the installations of a hidden group "other" again, and shows it if they are enough. Its
+   * first count adds up small groups, and so is too low if clusters have nodes in several groups.
+   *
+   * @param conditions gives the SQL condition that the nodes of a named group meet
+   */
+  public Breakdown recounted(Relation nodes, UnaryOperator<String> conditions) throws SQLException {
+    if (blurred == null || groups.other.count() < rounder.minGroup()) {
+      return this;
+    }
+    var isOther =
+        groups.large.stream()
+            .map(cell -> conditions.apply(cell.label()))
+            .collect(joining(") OR (", "((", ")) IS NOT TRUE"));
+    return new Grouping(groups.large, Headcount.of(nodes.where(isOther)))
+        .breakdown(rounder, blurred);
+  }
+
   public boolean isExact() {
     return blurred == null && shown.values().stream().allMatch(Rounded::isExact);
   }
@@ -68,7 +90,7 @@ public final class Breakdown {
    */
   public @Nullable Figure count(String label) {
     var count = shown.get(label);
-    return count == null ? null : new Figure(count.shown());
+    return count == null || rounder.hidesNodes() ? null : new Figure(count.shown());
   }
 
   /** Returns the bounds for the true number of nodes in a group, which may be a hidden one. */
@@ -86,7 +108,7 @@ public final class Breakdown {
   public Proportion share(String label) {
     var count = shown.get(label);
     var all = Rounded.exact(total);
-    if (count == null) {
+    if (count == null || rounder.hidesNodes()) {
       return rounder.hidden(all);
     }
     // Rounded counts may not add up to the total, so their own sum can serve as the base of the

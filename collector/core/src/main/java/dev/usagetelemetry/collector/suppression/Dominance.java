@@ -16,16 +16,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Says where one installation has more nodes than the next 19 together (one less than the minimum
- * group size). A reader could find that installation in every figure that is weighted by nodes, so
- * no such figure may be published.
+ * Says where a few installations have so many nodes that a reader could find them in every figure
+ * that is weighted by nodes. With a minimum group size of 20, that is so if the largest
+ * installation has more nodes than the next 19 together, or if the three largest have more than the
+ * next 17 and at least a tenth of all nodes.
  *
  * @param isCurrent whether it is so among the active installations
  * @param days the days on which it was so, of those that have enough installations to be shown
  */
-public record Dominance(boolean isCurrent, Set<LocalDate> days) {
+record Dominance(boolean isCurrent, Set<LocalDate> days) {
 
-  public static final Dominance NONE = new Dominance(false, Set.of());
+  static final Dominance NONE = new Dominance(false, Set.of());
 
   /**
    * Counts the installations of each size. Nodes whose ids do not identify their cluster are
@@ -43,18 +44,9 @@ public record Dominance(boolean isCurrent, Set<LocalDate> days) {
 
   private record Size(LocalDate day, long nodes, long installations) implements Days.Daily {}
 
-  /**
-   * Examines the nodes of the active installations, and those of each day.
-   *
-   * @param daily the nodes that reported on each day
-   */
-  public static Dominance of(
-      Messages messages, Relation active, Map<LocalDate, Headcount> daily, Threshold threshold)
+  static Dominance of(
+      Messages messages, Relation active, Map<LocalDate, Headcount> daily, int minGroup)
       throws SQLException {
-    if (threshold.hidesNothing()) {
-      return NONE;
-    }
-    var minGroup = threshold.minGroup();
     var now = active.derive(SIZES.formatted("DATE '%s'".formatted(messages.end()), active));
     var byDay =
         messages.daily(Size.class, messages.shown(), List.of(SIZES.formatted("day", "messages")));
@@ -75,17 +67,20 @@ public record Dominance(boolean isCurrent, Set<LocalDate> days) {
             .flatMap(size -> Collections.nCopies((int) size.installations, size.nodes).stream())
             .limit(minGroup)
             .toList();
+    var together = largest.stream().mapToLong(each -> each).sum();
+    var few = largest.stream().limit(minGroup / 6).mapToLong(each -> each).sum();
+    var all = sizes.stream().mapToLong(size -> size.nodes * size.installations).sum();
     return !largest.isEmpty()
-        && 2 * largest.get(0) > largest.stream().mapToLong(each -> each).sum();
+        && (2 * largest.get(0) > together || (2 * few > together && 10 * few >= all));
   }
 
   /** Returns whether the figures of a day must not be weighted by nodes. */
-  public boolean hides(LocalDate day) {
+  boolean hides(LocalDate day) {
     return isCurrent || days.contains(day);
   }
 
   /** Returns whether this rule hides the given day or a later one. */
-  public boolean hidesAnySince(LocalDate first) {
+  boolean hidesAnySince(LocalDate first) {
     return isCurrent || days.stream().anyMatch(day -> !day.isBefore(first));
   }
 }

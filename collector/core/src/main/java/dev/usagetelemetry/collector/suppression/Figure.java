@@ -2,6 +2,9 @@ package dev.usagetelemetry.collector.suppression;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.schema.Unit;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,16 @@ public final class Figure implements Comparable<Figure> {
 
   private Figure percentOf(long total) {
     return ofTenths(parts(number.longValue(), total, 1000));
+  }
+
+  /** Rounds a percentage down to a whole number, or to its first digit if it is below 1. */
+  static Figure roundedDown(double percent) {
+    return percent == 0 || percent >= 1
+        ? new Figure((long) percent)
+        : new Figure(
+            BigDecimal.valueOf(percent)
+                .round(new MathContext(1, RoundingMode.FLOOR))
+                .doubleValue());
   }
 
   static Figure ofTenths(long tenths) {

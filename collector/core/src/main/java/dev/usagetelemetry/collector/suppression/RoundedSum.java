@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.suppression;
 
 import dev.usagetelemetry.collector.duckdb.Records;
 import dev.usagetelemetry.collector.identity.Rounding;
+import java.math.RoundingMode;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +61,11 @@ public final class RoundedSum implements Records.Aggregate {
     return sum.isReported();
   }
 
+  /** Returns the sum, which is rounded down if it is the lower end of a range. */
   public @Nullable Figure atLeast(Threshold threshold) {
-    return sum.figure(threshold);
+    return atMost(threshold) == null
+        ? sum.figure(threshold)
+        : sum.figure(threshold, RoundingMode.FLOOR);
   }
 
   /**
@@ -69,8 +73,10 @@ public final class RoundedSum implements Records.Aggregate {
    * lower bound. Enough installations must round, because only they cause the difference.
    */
   public @Nullable Figure atMost(Threshold threshold) {
-    var lower = atLeast(threshold);
-    var upper = sum.withTotal(highest, rounded).figure(threshold);
-    return lower == null || lower.equals(upper) ? null : upper;
+    var lower = sum.figure(threshold);
+    var upper = sum.withTotal(highest, rounded);
+    return lower == null || lower.equals(upper.figure(threshold))
+        ? null
+        : upper.figure(threshold, RoundingMode.CEILING);
   }
 }

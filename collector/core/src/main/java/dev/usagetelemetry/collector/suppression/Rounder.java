@@ -2,8 +2,12 @@ package dev.usagetelemetry.collector.suppression;
 
 import java.util.Optional;
 
-/** Rounds counts whose total a reader knows, so that no small group can be found by subtraction. */
-record Rounder(int minGroup) {
+/**
+ * Rounds counts whose total a reader knows, so that no small group can be found by subtraction.
+ *
+ * @param hidesNodes whether a {@link Breakdown} may only name its groups, and not count their nodes
+ */
+record Rounder(int minGroup, boolean hidesNodes) {
 
   /**
    * If rounding may have moved a percentage by more than this many points, a range is published
@@ -143,6 +147,12 @@ record Rounder(int minGroup) {
         isClose ? percent : new Figure(from),
         isClose || from >= to ? null : new Figure(to),
         null,
-        new Figure(whole.shown()));
+        new Figure(whole.shown()),
+        new Proportion(
+            new Figure(Math.min(part.least(), part.shown())),
+            Figure.roundedDown(part.equals(whole) ? 100 : least),
+            null,
+            null,
+            new Figure(whole.shown())));
   }
 }

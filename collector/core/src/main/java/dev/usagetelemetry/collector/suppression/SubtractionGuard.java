@@ -50,7 +50,7 @@ public final class SubtractionGuard {
       throws SQLException {
     this.divisions = originals.stream().map(Division::withRestMerged).toList();
     this.overlaps = Overlaps.of(nodes, divisions);
-    this.rounder = new Rounder(threshold.minGroup());
+    this.rounder = threshold.rounder();
   }
 
   /**
@@ -156,8 +156,12 @@ public final class SubtractionGuard {
       var blur = isBlurred || isNearlyAll ? minGroup / 2 : 0;
       var shown = Math.max(minGroup, (isNearlyAll ? total : count) - blur);
       var most = Math.min(total, shown + blur + (isDivided ? minGroup / 2 : 0));
-      var bounds = new Rounded(shown, Math.max(minGroup, shown - blur), most);
+      var least = Math.max(minGroup, shown - blur);
+      // The nodes of an approximate bar are lowered by more than its installations.
+      var nodes = division.nodes().count(group.value());
+      shown = nodes == null ? shown : Math.min(shown, nodes.number().longValue());
       var percent = new Figure(shown).percentOf(new Figure(total));
+      var bounds = new Rounded(shown, Math.min(shown, least), most);
       shares.add(count <= 0 ? null : rounder.proportion(bounds, Rounded.exact(total), percent));
       isApproximate |= isNearlyAll && !isBlurred;
     }

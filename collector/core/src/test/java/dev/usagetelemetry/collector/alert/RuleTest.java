@@ -1,18 +1,9 @@
 package dev.usagetelemetry.collector.alert;
 
-import static dev.usagetelemetry.collector.export.SyntheticFigures.figure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usagetelemetry.collector.export.SyntheticFigures;
-import dev.usagetelemetry.collector.figures.Figures;
-import dev.usagetelemetry.collector.figures.chart.Chart;
-import dev.usagetelemetry.collector.figures.chart.Chart.Kind;
-import dev.usagetelemetry.collector.figures.chart.Column;
-import dev.usagetelemetry.collector.figures.chart.Column.Role;
-import dev.usagetelemetry.collector.figures.chart.Row;
-import dev.usagetelemetry.collector.figures.chart.Topic;
-import dev.usagetelemetry.collector.figures.chart.Unit;
+import dev.usagetelemetry.collector.figures.losses.Finding;
 import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RuleTest {
 
-  private static final LocalDate MADE = LocalDate.parse("2026-12-23");
+  private static final LocalDate DAY = LocalDate.parse("2026-12-22");
 
   @ParameterizedTest
   @CsvSource({
@@ -35,47 +26,26 @@ class RuleTest {
   })
   void a_dip_is_a_fall_within_a_week_that_chance_does_not_explain(
       String rule, long before, long now, boolean isMet) {
-    var figures = figures(MADE.minusDays(1), chart("nodes", "nodes", before, now));
-    assertThat(Rule.of(rule).met(figures)).hasSize(isMet ? 1 : 0);
+    assertThat(Rule.of(rule).met(nodes(null, before, now))).hasSize(isMet ? 1 : 0);
   }
 
   @Test
   void an_alert_has_the_figures_in_it() {
-    var figures = figures(MADE.minusDays(1), chart("nodes", "nodes", 1000L, 400L));
-    assertThat(Rule.of("dip").met(figures))
+    assertThat(Rule.of("dip").met(nodes(null, 1000, 400)))
         .containsExactly("Apache Kafka: 400 nodes on 2026-12-22, after 1,000 a week before");
   }
 
   @Test
   void a_version_vanishes_if_hardly_any_node_has_it_left() {
-    var vanished = figures(MADE.minusDays(1), afterLosing431(990));
-    assertThat(Rule.of("version").met(vanished))
-        .containsExactly(
-            "Apache Kafka 4.3.1: no group of nodes is left on 2026-12-22, after 500 a week before");
-    var replaced = figures(MADE.minusDays(1), chart("versions", "4.3.1", 500L, 300L));
-    assertThat(Rule.of("version").met(replaced)).isEmpty();
+    assertThat(Rule.of("version").met(nodes("4.3.1", 500, 1)))
+        .containsExactly("Apache Kafka 4.3.1: 1 node on 2026-12-22, after 500 a week before");
+    assertThat(Rule.of("version").met(nodes("4.3.1", 500, 300))).isEmpty();
   }
 
   @Test
-  void a_version_has_not_vanished_if_a_hidden_group_has_many_nodes() {
-    assertThat(Rule.of("version").met(figures(MADE.minusDays(1), afterLosing431(700)))).isEmpty();
-  }
-
-  /** Of 1,000 nodes, 500 ran 4.3.1 a week ago. Now only 4.4.0 has a number. */
-  private static Chart afterLosing431(long nodesOn440) {
-    var rows =
-        List.of(
-            Row.named("2026-12-15").with(figure(500)).with(figure(500)),
-            Row.named("2026-12-22").with(null).with(figure(nodesOn440)));
-    return SyntheticFigures.versions(List.of("4.3.1", "4.4.0"), rows);
-  }
-
-  @Test
-  void a_product_that_is_silent_is_a_dip_for_a_week() {
-    var chart = chart("nodes", "nodes", 500L, 500L);
-    assertThat(Rule.of("dip").met(figures(MADE.minusDays(3), chart)))
-        .containsExactly("Apache Kafka: no node has reported since 2026-12-20");
-    assertThat(Rule.of("dip").met(figures(MADE.minusDays(30), chart))).isEmpty();
+  void each_rule_watches_only_its_own_nodes() {
+    assertThat(Rule.of("dip").met(nodes("4.3.1", 500, 0))).isEmpty();
+    assertThat(Rule.of("version").met(nodes(null, 500, 0))).isEmpty();
   }
 
   @ParameterizedTest
@@ -84,28 +54,8 @@ class RuleTest {
     assertThatThrownBy(() -> Rule.of(typed)).hasMessageContaining("'" + typed + "' is not a rule");
   }
 
-  private static Chart chart(String id, String series, long before, @Nullable Long now) {
-    var last = MADE.minusDays(1);
-    return new Chart(id, "", "", Kind.LINE, Topic.OVER_TIME, Unit.NODES)
-        .with(
-            Column.after(Column.DAY, Role.COUNT, List.of(series)),
-            List.of(
-                Row.named(last.minusDays(7).toString()).with(figure(before)),
-                Row.named(last.toString()).with(now == null ? null : figure(now))));
-  }
-
-  private static Figures figures(LocalDate day, Chart chart) {
-    return SyntheticFigures.of(MADE, day, 1000, chart);
-  }
-
-  @Test
-  void a_version_that_may_be_hidden_in_other_has_not_vanished() {
-    var rows =
-        List.of(
-            Row.named("2026-12-15").with(figure(500)).with(null),
-            Row.named("2026-12-22").with(null).with(figure(503)));
-    var chart = SyntheticFigures.versions(List.of("4.3.1", "other"), rows);
-
-    assertThat(Rule.of("version").met(figures(MADE.minusDays(1), chart))).isEmpty();
+  private static List<Finding> nodes(@Nullable String version, long before, long now) {
+    return List.of(
+        new Finding.Comparison("Apache Kafka", version, DAY.minusWeeks(1), DAY, before, now));
   }
 }

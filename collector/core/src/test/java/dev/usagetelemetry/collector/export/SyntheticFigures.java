@@ -75,6 +75,7 @@ public final class SyntheticFigures {
             Counted.SERVERS,
             null,
             List.of(),
+            List.of(),
             List.of());
     return new Figures(
         made,

@@ -147,7 +147,7 @@ final class Shop {
                     "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
                         .formatted(table.name()))
             .collect(joining(" UNION ALL "));
-    var query = new Query(data.scratch(), products, files -> figures, threshold);
+    var query = new Query(data, products, files -> figures, threshold);
     var rows = new ArrayList<>(query.answer(tables, Map.of(), TODAY).rows());
     if (withMessageTables) {
       var sql =

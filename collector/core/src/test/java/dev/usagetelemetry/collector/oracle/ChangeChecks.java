@@ -26,14 +26,7 @@ final class ChangeChecks {
       Pattern.compile("([\\d,]+) installations on a typical day, (?:up|down) from ([\\d,]+)");
   private static final Pattern FALLEN =
       Pattern.compile(
-          "World(?: (\\S+))?: (?:([\\d,]+) nodes|no group of nodes is left) on \\S+, after ([\\d,]+) a week before");
-
-  private static final Pattern COLLAPSED =
-      Pattern.compile(
-          "World: fewer than \\d+ installations on \\S+, after ([\\d,]+) a week before");
-
-  private static final Pattern FEWER =
-      Pattern.compile("World: ([\\d,]+) installations on \\S+, after ([\\d,]+) a week before");
+          "World(?: (\\S+))?: ([\\d,]+) nodes? on (\\S+), after ([\\d,]+) (?:a week before|on (\\S+))");
 
   private final Oracle oracle;
   private final World world;
@@ -135,47 +128,35 @@ final class ChangeChecks {
     }
   }
 
-  /** An alert repeats a point of the chart of nodes, or of that of versions. */
-  private void repeats(String line, @Nullable String version, LocalDate day, String nodes) {
-    var point =
-        version == null
-            ? oracle.point("nodes", day, "nodes")
-            : oracle.point("versions", day, version);
-    verdict.exact(line, number(nodes), point.asDouble(-1));
-  }
-
+  /** Its numbers are at least the servers that were up for a day, and at most all reports. */
   private void alert(String line) {
     var fallen = FALLEN.matcher(line);
-    var collapsed = COLLAPSED.matcher(line);
-    var fewer = FEWER.matcher(line);
-    if (fewer.matches()) {
-      typical(world.last(), number(fewer.group(1)));
-      typical(world.last().minusDays(7), number(fewer.group(2)));
-    } else if (collapsed.matches()) {
-      verdict.require(
-          Verdict.installations(oracle.everybody, each -> !each.isYoung())
-              < world.minGroup() + (world.hasIds() ? 0 : 2),
-          "a false alert",
-          line);
-      typical(world.last().minusDays(7), number(collapsed.group(1)));
-    } else if (fallen.matches()) {
-      Predicate<Message> who =
-          each -> fallen.group(1) == null || each.version().equals(fallen.group(1));
-      var before = count(world.on(world.last().minusDays(7)), who);
-      repeats(line, fallen.group(1), world.last().minusDays(7), fallen.group(3));
-      if (fallen.group(2) != null) {
-        repeats(line, fallen.group(1), world.last(), fallen.group(2));
-      }
-      verdict.require(
-          count(oracle.everybody, who)
-              <= (fallen.group(1) == null ? 0.8 * before : 0.2 * before + verdict.halfStep()),
-          "a false alert",
-          line);
-    } else {
+    if (!fallen.matches()) {
       verdict.require(
           line.equals("World: no node has reported since " + world.lastShown()),
           "a false alert",
           line);
+      return;
     }
+    var day = LocalDate.parse(fallen.group(3));
+    var earlier = fallen.group(5) == null ? day.minusWeeks(1) : LocalDate.parse(fallen.group(5));
+    Predicate<Message> who =
+        each -> fallen.group(1) == null || each.version().equals(fallen.group(1));
+    Predicate<Message> isOld = who.and(each -> !each.isYoung());
+    verdict.between(line, number(fallen.group(2)), servers(day, isOld), count(world.on(day), who));
+    verdict.between(
+        line, number(fallen.group(4)), servers(earlier, isOld), count(world.on(earlier), who));
+    var counts = who.and(each -> world.withTests() || !oracle.isShortLived.test(each));
+    verdict.require(
+        servers(day, counts)
+            <= (fallen.group(1) == null ? 0.8 : 0.2) * servers(earlier, counts)
+                + (world.hasIds() ? 0 : Math.sqrt(servers(earlier, counts))),
+        "a false alert",
+        line);
+  }
+
+  private double servers(LocalDate day, Predicate<Message> who) {
+    return (double)
+        world.on(day).stream().filter(who).map(each -> each.server().number()).distinct().count();
   }
 }

@@ -169,10 +169,17 @@ final class FirstScreenChecks {
                     count.isNumber()
                         ? count.asInt() == week.path("users").asInt(-1)
                         : percent.isNumber()
-                            ? Math.abs(percent.asDouble() - week.path("percent").asDouble(-9)) < 1
+                            ? repeats(words, percent.asDouble(), week.path("percent").asDouble(-9))
                             : week.path("fewerThan").isNumber()),
         "no feature has",
         words);
+  }
+
+  /** A lower bound lies below a rounded percentage, by no more than its error of 5 points. */
+  private static boolean repeats(String words, double shown, double percent) {
+    return words.startsWith("at least")
+        ? shown <= percent && shown > percent - 6
+        : Math.abs(shown - percent) < 1;
   }
 
   private void allClear(String sentence) {

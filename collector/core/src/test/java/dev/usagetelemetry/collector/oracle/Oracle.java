@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,10 +38,20 @@ final class Oracle {
   /** Whether the page says that it leaves out nodes, now or on earlier days. */
   final boolean hasLargeInstallation;
 
+  /** The notes about thin days, whose dates {@link #hasCause} has judged. */
+  private final String thinDays;
+
   private Oracle(World world, Verdict verdict, JsonNode figures) {
     var product = figures.at("/products/0");
     this.hasLargeInstallation =
         find(figures.path("notes"), "cause", "LARGE_INSTALLATION").isObject();
+    this.thinDays =
+        figures
+            .path("notes")
+            .valueStream()
+            .filter(note -> text(note, "cause").endsWith("FEW_MESSAGES"))
+            .toList()
+            .toString();
     this.allNodes = figures.at("/inventory/nodes").asLong(0);
     this.world = world;
     this.verdict = verdict;
@@ -54,6 +65,14 @@ final class Oracle {
   /** Returns whether the product counts no nodes, because one installation has too many. */
   boolean hidesNodes() {
     return product.path("tests").isNull();
+  }
+
+  /** Returns whether some of these messages are from a thin day, so that a zero may be unknown. */
+  boolean hasThinDay(List<Message> messages) {
+    return messages.stream()
+        .map(Message::day)
+        .distinct()
+        .anyMatch(day -> thinDays.contains(day.toString()));
   }
 
   /** Notes an error for the manual, by the kind and the size of the fleet. */
@@ -130,7 +149,7 @@ final class Oracle {
       case "RELEASES_DIFFER", "EARLIER_OPT_IN" ->
           Releases.lacks(Releases.OLDEST, text(note, "field"));
       case "STOPPED_MESSAGES", "SILENT_PRODUCT" -> world.on(yesterday).isEmpty();
-      case "FEW_MESSAGES" ->
+      case "FEW_MESSAGES", "EARLIER_FEW_MESSAGES" ->
           Pattern.compile("\\d{4}-\\d\\d-\\d\\d")
               .matcher(text(note, "words"))
               .results()
@@ -141,7 +160,7 @@ final class Oracle {
     };
   }
 
-  /** Returns whether one cluster has more of these nodes than the next largest ones together. */
+  /** Returns whether one cluster or a few have more of these nodes than the manual allows. */
   static boolean isDominated(List<Message> nodes, World world) {
     var sizes =
         nodes.stream()
@@ -151,9 +170,12 @@ final class Oracle {
             .sorted(Comparator.reverseOrder())
             .limit(world.minGroup())
             .toList();
+    IntToLongFunction largest = count -> sizes.stream().limit(count).mapToLong(each -> each).sum();
+    var one = largest.applyAsLong(1);
+    var few = largest.applyAsLong(world.minGroup() / 6);
+    var all = largest.applyAsLong(world.minGroup());
     return !world.hidesNothing()
-        && !sizes.isEmpty()
-        && sizes.get(0) > sizes.stream().skip(1).mapToLong(each -> each).sum();
+        && (one > all - one || (few > all - few && few >= nodes.size() / 10.0));
   }
 
   private void judgeProduct() {
@@ -197,6 +219,7 @@ final class Oracle {
         case "versions.latest" -> groups.latest(headline);
         case "versions.age" -> groups.age(headline);
         case "versions.unsupported" -> risks.unsupported(headline);
+        case "versions.ending" -> risks.ending(headline);
         case "versions.unsupported_with_components" ->
             new ComponentChecks(this).unsupported(headline);
         case "versions.affected" -> risks.affected(headline);

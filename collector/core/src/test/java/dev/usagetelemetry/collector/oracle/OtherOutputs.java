@@ -208,7 +208,13 @@ final class OtherOutputs {
     }
     var underscore = Pattern.compile("_(.)");
     for (var row : published.rows()) {
-      if (text(row, "table").equals("services")) {
+      if (text(row, "table").equals("_days_with_few_nodes")) {
+        verdict.exact(
+            "the limit of a day with few nodes",
+            row.path("fewer_than"),
+            published.figures().path("minGroup").asInt());
+        continue;
+      } else if (text(row, "table").equals("services")) {
         continue; // ServiceChecks holds each of its cells against the world.
       }
       for (var cell : row.properties()) {
@@ -238,7 +244,7 @@ final class OtherOutputs {
 
   /**
    * It may compute only lengths of time, the number of unused tokens, the total of its first two
-   * headlines, whole percentages, and percentages that add up.
+   * headlines, whole percentages, lower bounds of rounded ones, and percentages that add up.
    */
   private void page(Published published, String page) {
     written.add(String.valueOf(total(published)));
@@ -255,7 +261,9 @@ final class OtherOutputs {
         .forEach(table -> percentages(table.group(1), table.group(2), published));
     var text =
         page.substring(page.indexOf("<body>"), page.indexOf("<script"))
-            .replaceAll("<[^>]*>|&#\\d+;|--min-group 1|\\d+ (days?|weeks|with no use)", " ");
+            .replaceAll(
+                "<[^>]*>|&#\\d+;|--min-group 1|at least [\\d.]+%|\\d+ (days?|weeks|with no use)",
+                " ");
     NUMBER
         .matcher(text)
         .results()

@@ -98,12 +98,10 @@ record Published(
     if (world.isPosted()) {
       WorldFiles.post(world, stored, products);
     }
-    var figures =
-        new Archive(stored, products)
-            .read(
-                world.today(),
-                null,
-                files -> new FiguresMaker(stored, products, policy).make(files, world.today()));
+    var maker = new FiguresMaker(stored, products, policy);
+    var archive = new Archive(stored, products);
+    var figures = archive.read(world.today(), null, files -> maker.make(files, world.today()));
+    var findings = archive.read(world.today(), null, files -> maker.watch(files, world.today()));
     Publication.write(figures, products, List.of(), false, Map.of(), page);
     var sql =
         Exports.TABLES.stream()
@@ -112,14 +110,14 @@ record Published(
                     "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
                         .formatted(table.name()))
             .collect(Collectors.joining(" UNION ALL "));
-    var query = new Query(stored.scratch(), products, files -> figures, policy.threshold());
+    var query = new Query(stored, products, files -> figures, policy.threshold());
     var rows = query.answer(sql, Map.of(), world.today()).rows();
     var versions = ReadyQuery.named("versions").orElseThrow().sql();
     return read(
         page,
         rows.stream().map(row -> JsonMapper.shared().readTree((String) row.get(0))).toList(),
         query.answer(versions, Map.of(), world.today()).csv(),
-        Stream.of("dip", "version").flatMap(rule -> Rule.of(rule).met(figures).stream()).toList());
+        Stream.of("dip", "version").flatMap(rule -> Rule.of(rule).met(findings).stream()).toList());
   }
 
   private static Published read(

@@ -148,9 +148,10 @@ final class RiskChecks {
     var who = members(group);
     if (group.path("count").isNull() && !group.path("fewerThan").isNumber()) {
       verdict.require(
-          state.equals("affected")
-              && active.group(oracle.unit, who, worseThan(group)).least() == 0
-              && world.lately(7).stream().anyMatch(Message::isPartlyUnchecked),
+          active.group(oracle.unit, who, worseThan(group)).least() == 0
+              && (oracle.hasThinDay(world.lately(7))
+                  || (state.equals("affected")
+                      && world.lately(7).stream().anyMatch(Message::isPartlyUnchecked))),
           "unknown without a cause",
           group);
       return;
@@ -230,6 +231,18 @@ final class RiskChecks {
         Range.exactly(count(nodes, who)),
         Range.exactly(nodes.size()));
     verdict.enough(advisory + " on " + day, percent, world.seeming(nodes, who));
+  }
+
+  /** It takes the place of "0% without support", which a thin day cannot show. */
+  void ending(JsonNode headline) {
+    verdict.require(
+        oracle.hasThinDay(world.lately(7)), "unknown support without a cause", headline);
+    oracle.share(
+        "losing support",
+        headline.path("number"),
+        headline,
+        "atMost",
+        unit -> active.risk(unit, hasEndedIn(90)));
   }
 
   void unsupported(JsonNode headline) {

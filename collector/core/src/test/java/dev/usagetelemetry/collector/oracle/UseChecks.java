@@ -4,7 +4,6 @@ import static dev.usagetelemetry.collector.oracle.Verdict.count;
 import static dev.usagetelemetry.collector.oracle.Verdict.installations;
 import static dev.usagetelemetry.collector.oracle.Verdict.shares;
 import static dev.usagetelemetry.collector.oracle.Verdict.text;
-import static java.util.stream.Collectors.averagingLong;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.oracle.Active.Unit;
@@ -14,12 +13,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DoubleNode;
 import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Judges who uses a feature, and how often. */
 final class UseChecks {
+
+  private static final Pattern AT_LEAST = Pattern.compile("at least ([\\d.]+)%");
 
   private final Oracle oracle;
   private final World world;
@@ -135,6 +139,11 @@ final class UseChecks {
           world.seeming(world.on(last.get()), each -> each.uses(field)));
     }
     var at = page.indexOf("<li data-feature=\"" + field);
+    var bound = AT_LEAST.matcher(page).region(at, page.indexOf("class=\"trend\"", at));
+    if (bound.find()) {
+      lowerBound(
+          field, MissingNode.getInstance(), DoubleNode.valueOf(Double.parseDouble(bound.group(1))));
+    }
     verdict.require(
         last.isEmpty() || !page.substring(at, page.indexOf("</li>", at)).contains("No use seen"),
         "\"No use seen\" in spite of a use",
@@ -182,10 +191,12 @@ final class UseChecks {
     verdict.share(
         "users of " + what, figure.path("percent"), figure.path("percentAtMost"), users, reporting);
     verdict.enough("users of " + what, figure.path("users"), installations.most());
-    // If only short-lived installations outside the total had a use, the number is unknown, and
-    // never 0.
+    // If only short-lived installations outside the total had a use, or if a day is thin, the
+    // number is unknown, and never 0.
     var isUnknown = figure.path("users").isNull() && !figure.path("fewerThan").isNumber();
-    if (!isUnknown || installations.least() > 0 || installations.truth() == 0) {
+    if (!isUnknown
+        || installations.least() > 0
+        || (installations.truth() == 0 && !oracle.hasThinDay(messages))) {
       verdict.fewerThan(
           "users of " + what, figure.path("users"), figure.path("fewerThan"), installations);
     }
@@ -209,7 +220,12 @@ final class UseChecks {
     verdict.require(
         messages.size() == world.lately(period.path("days").asInt()).size(), "the days of", period);
     var users = having(messages, oracle.unit, each -> each.uses(field));
-    if (world.hasIds() && text(period, "bound").equals("exact")) {
+    var bound = text(period, "bound");
+    verdict.require(
+        world.hidesNothing() || period.path("users").asInt(0) == 0 || bound.startsWith("rounded"),
+        "a rounded number is called",
+        bound);
+    if (world.hasIds() && !bound.endsWith("lower")) {
       verdict.between(
           "all users of " + field,
           period.path("users"),
@@ -252,22 +268,28 @@ final class UseChecks {
             .filter(day -> !day.isBefore(world.days().firstKey()))
             .map(day -> world.on(day).stream().filter(each -> each.value(field) != null).toList())
             .toList();
-    // Beside a very large installation, each installation has the same weight.
+    // Beside very large installations, each installation has the same weight. Without ids, nothing
+    // tells whose nodes have reported, so each node has its share of one.
     Function<Message, Object> unit =
-        oracle.hasLargeInstallation ? each -> each.server().cluster() : each -> each;
-    ToDoubleFunction<List<Message>> counted =
-        day ->
-            day.stream()
-                .collect(
-                    groupingBy(
-                        unit, averagingLong(each -> Math.min(each.countedFor(), Server.DAY))))
-                .values()
-                .stream()
-                .mapToDouble(seconds -> 100 * seconds / Server.DAY)
+        oracle.hasLargeInstallation && world.hasIds()
+            ? each -> each.server().cluster()
+            : each -> each;
+    ToDoubleFunction<List<Message>> weight =
+        nodes -> oracle.hasLargeInstallation && !world.hasIds() ? nodes.get(0).share() : 1;
+    ToDoubleFunction<List<Message>> percent =
+        nodes ->
+            nodes.stream()
+                .mapToDouble(each -> 100.0 * Math.min(each.countedFor(), Server.DAY) / Server.DAY)
                 .average()
-                .orElse(0);
-    // A cluster weighs less on a day on which only some of its nodes report.
-    var error = oracle.hasLargeInstallation ? 2 : 0;
+                .orElseThrow();
+    ToDoubleFunction<List<Message>> counted =
+        day -> {
+          var units = day.stream().collect(groupingBy(unit)).values();
+          var weighted =
+              units.stream()
+                  .mapToDouble(each -> weight.applyAsDouble(each) * percent.applyAsDouble(each));
+          return units.isEmpty() ? 0 : weighted.sum() / units.stream().mapToDouble(weight).sum();
+        };
     // A day with too few installations counts as not at all.
     verdict.between(
         "the time counted of " + field,
@@ -280,9 +302,8 @@ final class UseChecks {
                             : counted.applyAsDouble(day))
                 .average()
                 .orElseThrow()
-            - 1
-            - error,
-        Math.max(1, days.stream().mapToDouble(counted).average().orElseThrow() + 0.1 + error));
+            - 1,
+        Math.max(1, days.stream().mapToDouble(counted).average().orElseThrow() + 0.1));
   }
 
   void use(JsonNode use) {
@@ -301,18 +322,40 @@ final class UseChecks {
         use);
   }
 
-  /** Its rows repeat the uses. */
+  /** Its rows repeat the uses, unless they are lower bounds of rounded numbers. */
   void chart(JsonNode chart, String prefix) {
     var keys = List.of("users", "percent", "perDay", "perDayAtMost", "percentAtMost");
     for (var row : chart.path("rows")) {
       var use = Oracle.find(oracle.product.path("uses"), "field", prefix + row.get(0).asString());
+      var isBound = !world.hidesNothing() && text(chart, "words").contains("lower bound");
+      if (isBound) {
+        lowerBound(text(use, "field"), row.path(1), row.path(2));
+        verdict.between(
+            "the bound of rounded users",
+            row.path(1),
+            use.path("users").asDouble(0) - world.minGroup(),
+            Double.MAX_VALUE);
+      }
       for (var at = 0; at < keys.size(); at++) {
         verdict.require(
-            row.path(at + 1).asString("").equals(use.path(keys.get(at)).asString("")),
+            (isBound && !keys.get(at).startsWith("perDay"))
+                || row.path(at + 1).asString("").equals(use.path(keys.get(at)).asString("")),
             "two values for",
             row);
       }
     }
+  }
+
+  /** No more are said to be "at least" the users of the last 7 days than there can have been. */
+  void lowerBound(String field, JsonNode count, JsonNode percent) {
+    var users = having(world.lately(7), oracle.unit, each -> each.uses(field));
+    var reporting = having(world.lately(7), oracle.unit, each -> each.value(field) != null);
+    verdict.between("at least the users of " + field, count, 0, Math.ceil(users.most()));
+    verdict.between(
+        "at least the share of " + field,
+        percent,
+        0,
+        100 * Math.ceil(users.most()) / Math.max(1, Math.floor(reporting.least())));
   }
 
   void unused(JsonNode tally) {

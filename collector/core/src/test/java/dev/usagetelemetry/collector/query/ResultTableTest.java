@@ -15,7 +15,9 @@ class ResultTableTest {
   void a_row_for_each_node_of_a_large_fleet_is_printed_within_seconds() {
     var table =
         new ResultTable(
-            List.of("product", "cores"), Collections.nCopies(200_000, List.<Object>of("kafka", 8)));
+            List.of("product", "cores"),
+            Collections.nCopies(200_000, List.<Object>of("kafka", 8)),
+            List.of());
 
     var text = assertTimeoutPreemptively(Duration.ofSeconds(30), table::text);
 

@@ -83,7 +83,12 @@ final class DeprecationOutputs {
         }
         var users = week.path("users");
         var isHidden = users.isNull() && week.path("reporting").isNumber();
-        assertThat(week.path("fewerThan").asInt(0)).isEqualTo(isHidden ? minGroup : 0);
+        if (isHidden && week.path("fewerThan").isNull()) {
+          // After a thin day, a zero is published as unknown.
+          judge.nobody(name + " has unknown users", uses, since, until);
+        } else {
+          assertThat(week.path("fewerThan").asInt(0)).isEqualTo(isHidden ? minGroup : 0);
+        }
         if (week.path("percent").isNumber()
             && !week.has("percentAtMost")
             && users.asLong() < reporting) {

@@ -114,6 +114,8 @@ class GateTest {
     noClasses()
         .that()
         .resideOutsideOfPackage(ROOT + ".cli")
+        .and()
+        .doNotBelongToAnyOf(Threshold.class)
         .should()
         .accessTargetWhere(member(Threshold.class, "<init>"))
         .check(CLASSES);

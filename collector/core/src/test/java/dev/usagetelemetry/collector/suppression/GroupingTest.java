@@ -118,10 +118,10 @@ class GroupingTest {
 
   @Test
   void a_chart_over_time_does_not_name_the_day_on_which_a_few_were_there() {
-    var days = new TreeMap<Integer, Map<String, Headcount>>();
-    days.put(1, Map.of("a", servers(100), "b", servers(103)));
-    days.put(2, Map.of("a", servers(99), "b", servers(103), "rare", servers(1)));
-    days.put(3, Map.of("a", servers(100), "b", servers(98)));
+    var days = new TreeMap<LocalDate, Map<String, Headcount>>();
+    days.put(day(1), Map.of("a", servers(100), "b", servers(103)));
+    days.put(day(2), Map.of("a", servers(99), "b", servers(103), "rare", servers(1)));
+    days.put(day(3), Map.of("a", servers(100), "b", servers(98)));
 
     assertThat(new Threshold(MIN_GROUP).breakdowns(days).values())
         .as("the same group is blurred on each day")
@@ -135,7 +135,7 @@ class GroupingTest {
     for (var hidden = 1; hidden < 300; hidden++) {
       var groups = Map.of("a", servers(400 - hidden), "rare", new Headcount(hidden, 1, 1));
       var point =
-          new Threshold(MIN_GROUP).breakdowns(new TreeMap<>(Map.of(1, groups))).get(1).count("a");
+          new Threshold(MIN_GROUP).breakdowns(Map.of(day(1), groups)).get(day(1)).count("a");
 
       if (point != null) {
         assertThat(point.number().intValue()).isBetween(380 - hidden, 420 - hidden);
@@ -162,9 +162,9 @@ class GroupingTest {
   void a_steady_line_moves_by_at_most_one_group_whatever_the_hidden_clusters_do(int minGroup) {
     for (var clusterSize = 1; clusterSize <= 6; clusterSize++) {
       var steady = new Headcount(4L * minGroup * clusterSize, 4L * minGroup, 4.0 * minGroup);
-      var days = new TreeMap<Integer, Map<String, Headcount>>();
+      var days = new TreeMap<LocalDate, Map<String, Headcount>>();
       for (var hidden = 1; hidden < 6 * minGroup; hidden++) {
-        days.put(hidden, Map.of("steady", steady, "rare", new Headcount(hidden, 1, 1)));
+        days.put(day(hidden), Map.of("steady", steady, "rare", new Headcount(hidden, 1, 1)));
       }
 
       var line =
@@ -188,7 +188,7 @@ class GroupingTest {
       var groups =
           Map.of("a", new Headcount(nodes, 1_000, 1_000), "rare", new Headcount(hidden, 1, 1));
       var point =
-          new Threshold(MIN_GROUP).breakdowns(new TreeMap<>(Map.of(1, groups))).get(1).count("a");
+          new Threshold(MIN_GROUP).breakdowns(Map.of(day(1), groups)).get(day(1)).count("a");
       if (point != null) {
         assertThat(point.number().intValue()).isBetween(nodes - 10, nodes + 10);
       }
@@ -227,11 +227,11 @@ class GroupingTest {
 
   @Test
   void a_range_over_time_has_the_true_percentage_on_a_day_that_hides_nobody() {
-    var days = new TreeMap<Integer, Map<String, Headcount>>();
-    days.put(1, Map.of("a", servers(26), "b", servers(24), "rare", servers(1)));
-    days.put(2, Map.of("a", servers(26), "b", servers(24)));
+    var days = new TreeMap<LocalDate, Map<String, Headcount>>();
+    days.put(day(1), Map.of("a", servers(26), "b", servers(24), "rare", servers(1)));
+    days.put(day(2), Map.of("a", servers(26), "b", servers(24)));
 
-    var share = new Threshold(MIN_GROUP).breakdowns(days).get(2).share("b");
+    var share = new Threshold(MIN_GROUP).breakdowns(days).get(day(2)).share("b");
 
     assertThat(share.percent() + " to " + share.percentAtMost())
         .as("24 of 50")
@@ -335,5 +335,9 @@ class GroupingTest {
         counts.entrySet().stream()
             .collect(toMap(Map.Entry::getKey, each -> servers(each.getValue()))),
         unit);
+  }
+
+  private static LocalDate day(int number) {
+    return LocalDate.ofEpochDay(number);
   }
 }

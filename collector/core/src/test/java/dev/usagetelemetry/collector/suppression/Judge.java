@@ -426,6 +426,34 @@ final class Judge {
     }
   }
 
+  /** The bound is true, and follows from the rounded number of users alone. */
+  void lowerBoundOfUsers(String field, long bound) {
+    var rounded =
+        product
+            .path("uses")
+            .valueStream()
+            .filter(use -> use.path("field").asString().equals(field))
+            .findAny()
+            .orElseThrow()
+            .path("users")
+            .asLong();
+    var who = isCharted.and(report -> report.number(field) > 0);
+    assertThat(bound).as("at least the users of %s", field).isLessThanOrEqualTo(nodes(who));
+    if (bound != rounded && bound != minGroup) {
+      // Rounding moves the users by half a step, and the total that they are taken from by another.
+      long down = minGroup / 2;
+      long up = (minGroup - 1L) / 2;
+      assertThat(rounded - bound)
+          .as("%d users of %s, rounded", bound, field)
+          .isIn(down, up, down + up, 2 * up);
+    }
+  }
+
+  /** Nobody is known to have a property on some days. */
+  void nobody(String what, Predicate<Report> who, LocalDate first, LocalDate last) {
+    assertThat(nodes(during(first, last.plusDays(1)).and(who))).as(what).isZero();
+  }
+
   /** All that are active, in the unit of the shares. */
   long all() {
     return countsNodes() ? product.path("nodes").asLong() : total();
@@ -547,7 +575,7 @@ final class Judge {
         size.applyAsLong(who.negate().and(version(List.of("absent")))),
         size.applyAsLong(who.and(open)),
         size.applyAsLong(open),
-        Stream.of(who.negate(), who.and(open), who.negate().and(open), version(List.of("absent")))
+        Stream.of(who.negate(), who.and(open), who.negate().and(open))
             .anyMatch(
                 few -> count(on(day).and(few)) < minGroup && size.applyAsLong(few) >= minGroup));
   }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads each output as its users get it, and hands every figure in it to a {@link Judge}. */
@@ -115,9 +116,9 @@ final class Outputs {
     var id = text(chart, "id");
     var name = row.get(0).asString();
     if (id.equals("uses:all")) {
-      use(name, row.get(1), row.get(3), row.get(4));
+      bar(chart, name, row);
     } else if (id.equals("uses-of:logins")) {
-      use("logins." + name, row.get(1), row.get(3), row.get(4));
+      bar(chart, "logins." + name, row);
     } else if (id.equals("jobs")) {
       group(id, name, row.get(1), installations);
       ifShown(row.get(3), sum -> judge.total("jobs." + name, "", Over.NODES, sum));
@@ -138,6 +139,15 @@ final class Outputs {
           ifShown(row.get(column), number -> judge.trend(id, series, day, number));
         }
       }
+    }
+  }
+
+  private void bar(JsonNode chart, String feature, JsonNode row) {
+    if (text(chart, "words").contains("lower bound")) {
+      ifShown(row.get(1), bound -> judge.lowerBoundOfUsers(feature, bound));
+      use(feature, MissingNode.getInstance(), row.get(3), row.get(4));
+    } else {
+      use(feature, row.get(1), row.get(3), row.get(4));
     }
   }
 

@@ -62,7 +62,8 @@ record Part(
       var known = all - part - withoutVersion;
       var rest =
           rounded(withoutVersion, all, minGroup) + (known == 0 ? 0 : rounded(known, all, minGroup));
-      // A part that consists of whole bars is not rounded.
+      // A reader can add up whole bars anyway, so a part that consists of them needs no rounding,
+      // even where the two other groups are rounded.
       for (var count : List.of(shown, part - openPart + ofOpenBars)) {
         var ofThree = 100.0 * count / (count + rest);
         percents.addAll(List.of((long) Math.floor(ofThree), (long) Math.ceil(ofThree)));

@@ -70,11 +70,13 @@ final class RandomFleet {
   private final Random random;
   private final List<Report> reports = new ArrayList<>();
   private final List<LocalDate> days;
+  private final int largeSize;
   private int nodes;
 
   /** Has up to 40 times as many nodes as a group of this size. */
   RandomFleet(Random random, int groupSize) {
     this.random = random;
+    this.largeSize = 3 * groupSize + 2;
     this.days =
         HISTORIES.get(random.nextInt(HISTORIES.size())).stream().map(LAST::minusDays).toList();
     var fields = fields(groupSize);
@@ -107,12 +109,26 @@ final class RandomFleet {
             1,
             "queues.count",
             5));
-    add(values, 3 * groupSize + 2, false, false);
+    add(values, largeSize, false, false);
     // Another one is as large, or the page would have no figure of nodes to judge.
     var usual = new HashMap<String, Object>();
     fields.forEach((field, value) -> value.get().ifPresent(each -> usual.put(field, each)));
     usual.put("version", VERSIONS.get(0));
-    add(usual, 3 * groupSize + 2, false, false);
+    add(usual, largeSize, false, false);
+  }
+
+  /**
+   * Adds large customers until the largest few do not hide the nodes, or the page would have no
+   * figure of nodes to judge. Each has the values of one of the first servers.
+   */
+  void addLargeCustomers(int minGroup) {
+    var models =
+        reports.stream()
+            .filter(report -> report.day().equals(LAST) && !report.has(STATE, "Client"))
+            .toList();
+    for (var large = 2; large < 2 * (minGroup / 6); large++) {
+      add(models.get(large % models.size()).values(), largeSize, false, false);
+    }
   }
 
   /** In a fixed order, so that a seed always gives the same fleet. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,6 +44,8 @@ class SmallGroupsTest {
     var random = new Random(new SplittableRandom(seed).nextLong());
     var groupSize = 2 + random.nextInt(24);
     var fleet = new RandomFleet(random, groupSize);
+    var minGroups = List.of(groupSize, 2 + random.nextInt(3 * groupSize));
+    fleet.addLargeCustomers(Collections.max(minGroups));
     var schema = RandomFleet.schema(folder);
     var products = KnownComponents.with(List.of(schema));
     var product = new JobMq(folder.resolve("data"), schema);
@@ -54,7 +57,7 @@ class SmallGroupsTest {
     var sources =
         List.of(new Advisories.Source("job-mq", records), new Advisories.Source("tomcat", none));
     var advisories = Advisories.in(sources, products, Instant.EPOCH, warning -> {});
-    for (var minGroup : List.of(groupSize, 2 + random.nextInt(3 * groupSize))) {
+    for (var minGroup : minGroups) {
       var list = random.nextBoolean() ? List.of(releases()) : List.<Path>of();
       var policy =
           Policies.withAdvisories(
@@ -62,7 +65,7 @@ class SmallGroupsTest {
               advisories);
       var figures = product.figures(policy, JobMq.TODAY);
       Publication.write(figures, products, List.of(), false, Map.of(), folder);
-      var query = new Query(folder, products, files -> figures, policy.threshold());
+      var query = new Query(product.data(), products, files -> figures, policy.threshold());
       judge(fleet, minGroup, policy, query.answer(Outputs.QUERY, Map.of(), JobMq.TODAY).rows());
     }
   }

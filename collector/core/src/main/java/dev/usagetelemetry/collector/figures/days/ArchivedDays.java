@@ -48,6 +48,17 @@ public final class ArchivedDays implements Days, AutoCloseable {
     this.gaps = gaps.days();
   }
 
+  /** Creates the reader for all readable files of a product, of which there must be one. */
+  public static ArchivedDays of(
+      Connection connection, DataFolder data, Product product, List<Path> files, LocalDate today) {
+    return new ArchivedDays(
+        connection,
+        data,
+        product,
+        PackedMessages.byDay(files),
+        Gaps.of(data, product, files, today));
+  }
+
   /** Returns the product's messages, in which the days before {@code today} count as finished. */
   public Messages until(LocalDate today) throws SQLException {
     return packed.until(today, this);

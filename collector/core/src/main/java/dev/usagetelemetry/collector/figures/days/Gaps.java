@@ -10,8 +10,17 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 
-/** The days, up to today, whose messages are stored but cannot be read. */
-public record Gaps(List<LocalDate> days) {
+/**
+ * The days, up to today, whose messages are missing in whole or in part.
+ *
+ * @param days those whose messages are stored but cannot be read
+ * @param thin those on which far fewer messages than usual arrived
+ */
+public record Gaps(List<LocalDate> days, List<LocalDate> thin) {
+
+  public Gaps(List<LocalDate> days) {
+    this(days, List.of());
+  }
 
   /** Finds the stored days of a product that are not among its {@code readable} files. */
   public static Gaps of(DataFolder data, Product product, List<Path> readable, LocalDate today) {
@@ -32,8 +41,8 @@ public record Gaps(List<LocalDate> days) {
     return days.stream().anyMatch(day -> !day.isBefore(first));
   }
 
-  /** Returns {@code INCOMPLETE} if the day {@code first} or a later day cannot be read. */
+  /** Returns {@code INCOMPLETE} if the day {@code first} or a later day is unreadable or thin. */
   public Completeness completenessSince(LocalDate first) {
-    return Completeness.COMPLETE.unless(anySince(first));
+    return Completeness.COMPLETE.unless(anySince(first) || !thin.stream().allMatch(first::isAfter));
   }
 }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param withTests whether short-lived nodes, which may be tests, are always counted like other
  *     nodes
  * @param withServices whether service labels are shown
- * @param withLargeInstallations whether nodes are counted even where they describe one installation
  */
 public record PublicationPolicy(
     Threshold threshold,
@@ -26,35 +25,15 @@ public record PublicationPolicy(
     Advisories advisories,
     List<String> crossed,
     boolean withTests,
-    boolean withServices,
-    boolean withLargeInstallations) {
-
-  /** Creates a policy for figures that may be published. */
-  public PublicationPolicy(
-      Threshold threshold,
-      @Nullable ReleasedVersions versions,
-      Advisories advisories,
-      List<String> crossed,
-      boolean withTests,
-      boolean withServices) {
-    this(threshold, versions, advisories, crossed, withTests, withServices, false);
-  }
+    boolean withServices) {
 
   public PublicationPolicy with(Catalog known) {
     return new PublicationPolicy(
-        threshold,
-        known.versions(),
-        known.advisories(),
-        crossed,
-        withTests,
-        withServices,
-        withLargeInstallations);
+        threshold, known.versions(), known.advisories(), crossed, withTests, withServices);
   }
 
-  /** Returns the policy for figures that only alerts read, and that must never be published. */
-  public PublicationPolicy forAlerts() {
-    return new PublicationPolicy(
-        threshold, versions, advisories, List.of(), withTests, false, true);
+  public PublicationPolicy with(Threshold other) {
+    return new PublicationPolicy(other, versions, advisories, crossed, withTests, withServices);
   }
 
   public boolean isCrossed(String field) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 public final class VanishedNodes {
 
-  public static final int DAYS = 60;
+  private static final int DAYS = 60;
 
   /**
    * The number of days without a report after which a node counts as gone. A new node must also
@@ -85,8 +85,9 @@ public final class VanishedNodes {
       }
     }
     byVersion.remove(Grouping.OTHER);
+    var ofDays = threshold.since(days.span().last(DAYS).from());
     return byVersion.entrySet().stream()
-        .flatMap(each -> sentence(each.getKey(), each.getValue(), everybody, threshold).stream())
+        .flatMap(each -> sentence(each.getKey(), each.getValue(), everybody, ofDays).stream())
         .toList();
   }
 
@@ -97,7 +98,7 @@ public final class VanishedNodes {
       Threshold threshold) {
     var own = days.values().stream().reduce(Nodes.NONE, Nodes::plus);
     var all = everybody.values().stream().reduce(Nodes.NONE, Nodes::plus);
-    var gone = threshold.rounded(own.gone());
+    var gone = threshold.count(own.gone()) == null ? null : threshold.rounded(own.gone());
     var othersGone = all.gone().minus(own.gone());
     var others = all.shares() - own.shares();
     if (gone == null
