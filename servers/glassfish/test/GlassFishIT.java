@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GlassFishIT extends ServerTrial<GlassFish> {
 
   private static final String SWITCH =
-      "com.sun.enterprise.tools.admingui.NO_NETWORK or Payara's disable-phone-home";
+      "com.sun.enterprise.tools.admingui.NO_NETWORK=true or Payara's disable-phone-home";
 
   GlassFishIT() {
     super("glassfish", "alone", 1, GlassFish::new);

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Hazelcast members, alone and in a cluster of three, and the command line of its clients. */
 class HazelcastIT extends ServerTrial<Hazelcast> {
 
-  private static final String SWITCH = "hazelcast.phone.home.enabled or HZ_PHONE_HOME_ENABLED";
+  private static final String SWITCH =
+      "hazelcast.phone.home.enabled=false or HZ_PHONE_HOME_ENABLED=false";
 
   /** Its start is in classes that the profile does not hook. */
   private static final Run UNRECOGNIZED = Run.of("3.12.13");
@@ -109,7 +110,7 @@ class HazelcastIT extends ServerTrial<Hazelcast> {
     try (var offline = new Offline(directory)) {
       var settings = "first-report=PT20S,endpoint=" + offline.receiver().url();
       var process = offline.start(server, server.program(), settings);
-      process.awaitOnConsole("You can also use the setting " + SWITCH);
+      process.awaitOnConsole("You can also turn telemetry off with " + SWITCH);
 
       process.say("go");
       Wait.until("a message", () -> OwnSwitch.messagesIn(process.console()) > 0);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class IgniteIT extends ServerTrial<Ignite> {
 
-  private static final String SWITCH = "IGNITE_UPDATE_NOTIFIER, which ignite.sh turns off";
+  private static final String SWITCH = "IGNITE_UPDATE_NOTIFIER=false, which ignite.sh sets";
 
   IgniteIT() {
     super("ignite", "alone", 3, Ignite::alone);

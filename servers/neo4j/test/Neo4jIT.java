@@ -13,7 +13,7 @@ class Neo4jIT extends ServerTrial<Neo4j> {
   private static final String OPEN = "dbms.security.auth_enabled=false";
   private static final String REPORTING = "dbms.usage_report.enabled=true";
   private static final String SWITCH =
-      "dbms.usage_report.enabled or client.allow_telemetry in neo4j.conf";
+      "dbms.usage_report.enabled=false or client.allow_telemetry=false in neo4j.conf";
 
   Neo4jIT() {
     super("neo4j", "alone", 1, Neo4j::new);

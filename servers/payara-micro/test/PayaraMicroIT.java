@@ -22,7 +22,7 @@ class PayaraMicroIT extends ServerTrial<PayaraMicro> {
       """;
 
   private static final String SWITCH =
-      "--disablephonehome or phone-home-runtime-configuration.enabled";
+      "--disablephonehome or phone-home-runtime-configuration.enabled=false";
 
   PayaraMicroIT() {
     super(

@@ -31,7 +31,7 @@ class OwnSwitchIT {
       receiver.awaitAny();
       assertThat(broker.console())
           .contains(
-              "BROKER_TELEMETRY_OPTOUT to true. You can also use the setting statistics in broker.conf.");
+              "BROKER_TELEMETRY_OPTOUT to true. You can also turn telemetry off with statistics in broker.conf.");
       broker.say("false");
       broker.awaitOnConsole(OPTED_OUT);
       var sent = receiver.bodies().size();

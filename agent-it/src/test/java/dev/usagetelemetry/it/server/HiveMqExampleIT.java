@@ -93,8 +93,9 @@ class HiveMqExampleIT {
       Wait.until("two logged messages", () -> server.console().split("\"uptime\"", -1).length > 2);
 
       assertThat(server.console())
-          .contains("You have opted out by setting anonymous-usage-statistics in config.xml")
-          .contains("since you have opted out by setting anonymous-usage-statistics in config.xml")
+          .contains("You have opted out by setting anonymous-usage-statistics=false in config.xml")
+          .contains(
+              "since you have opted out by setting anonymous-usage-statistics=false in config.xml")
           .contains("\"version\": \"" + VERSION)
           .doesNotContain("Sending usage telemetry");
       assertThat(server.receiver().bodies()).isEmpty();

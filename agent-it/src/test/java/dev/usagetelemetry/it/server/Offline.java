@@ -47,7 +47,8 @@ final class Offline implements AutoCloseable {
 
   void assertSends(RealServer server, JavaProcess process, String setting) throws IOException {
     receiver.awaitAny();
-    assertThat(server.log(process)).contains("You can also use the setting " + setting + ".");
+    assertThat(server.log(process))
+        .contains("You can also turn telemetry off with " + setting + ".");
   }
 
   /** A server that this command starts sends nothing, and says why. */

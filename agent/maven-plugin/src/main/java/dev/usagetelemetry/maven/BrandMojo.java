@@ -26,12 +26,6 @@ public final class BrandMojo extends TelemetryMojo {
   /** The settings to bake in, such as {@code company}, {@code endpoint} or {@code consent}. */
   @Parameter private Map<String, @Nullable String> settings = Map.of();
 
-  /**
-   * More products that the jar reports, and components that add to them: files, or ids of built-in
-   * profiles.
-   */
-  @Parameter private List<String> otherProfiles = List.of();
-
   /** A JSON file that says who is responsible for the data, what it is for, and so on. */
   @Parameter private @Nullable File facts;
 
@@ -52,7 +46,7 @@ public final class BrandMojo extends TelemetryMojo {
   @Inject private MavenProjectHelper artifacts;
 
   @Override
-  JarCommand command() throws MojoExecutionException {
+  List<JarCommand> commands() throws MojoExecutionException {
     var brand = new JarCommand(agent(), "brand", jar);
     brand.option("--profile", profile());
     otherProfiles.forEach(other -> brand.option("--profile", idOrFile(other)));
@@ -68,7 +62,9 @@ public final class BrandMojo extends TelemetryMojo {
     brand.option("--support-ends", supportEnds);
     brand.option("--release", release);
     brand.option("--since", lastRelease());
-    return brand;
+    claim(normalized(jar).toString(), brand.arguments(), "jar");
+    claim("the classifier " + classifier + " of " + project.getId(), normalized(jar), "classifier");
+    return List.of(brand);
   }
 
   @Override

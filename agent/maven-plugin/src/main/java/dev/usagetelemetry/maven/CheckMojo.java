@@ -12,8 +12,8 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.eclipse.aether.artifact.Artifact;
 
 /**
- * Checks the profile against the project's classes and dependencies, and fails the build if a hook
- * or a field does not fit them.
+ * Checks your profiles against the project's classes and dependencies, and fails the build if a
+ * hook or a field does not fit them.
  */
 @Mojo(
     name = "check",
@@ -23,7 +23,8 @@ import org.eclipse.aether.artifact.Artifact;
 public final class CheckMojo extends TelemetryMojo {
 
   /**
-   * Earlier versions to check as well, each with its {@code artifact} and what it {@code lacks}.
+   * Earlier versions that {@code profile} must fit too, each with its {@code artifact} and what it
+   * {@code lacks}.
    */
   @Parameter private List<OlderVersion> olderVersions = List.of();
 
@@ -34,10 +35,8 @@ public final class CheckMojo extends TelemetryMojo {
   @Parameter private boolean strict;
 
   @Override
-  JarCommand command() throws MojoExecutionException {
-    var check = new JarCommand(agent(), "check", profile());
-    check.option("--release", "this build=" + ownClassPath());
-    check.option("--strict", strict);
+  List<JarCommand> commands() throws MojoExecutionException {
+    var check = ofThisBuild(profile());
     for (var older : olderVersions) {
       var name = older.artifact;
       if (name == null) {
@@ -47,6 +46,20 @@ public final class CheckMojo extends TelemetryMojo {
       check.option("--release", name + "=" + String.join(File.pathSeparator, classPath));
       older.lacks.forEach(field -> check.option("--accept", field.strip() + "@" + name));
     }
+    var checks = new ArrayList<>(List.of(check));
+    for (var other : otherProfiles) {
+      // A built-in profile is not the vendor's to mend, and names the places of many versions.
+      if (new File(idOrFile(other)).isAbsolute()) {
+        checks.add(ofThisBuild(idOrFile(other)));
+      }
+    }
+    return checks;
+  }
+
+  private JarCommand ofThisBuild(String profile) throws MojoExecutionException {
+    var check = new JarCommand(agent(), "check", profile);
+    check.option("--release", "this build=" + ownClassPath());
+    check.option("--strict", strict);
     return check;
   }
 

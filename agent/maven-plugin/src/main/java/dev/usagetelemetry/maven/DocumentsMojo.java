@@ -9,8 +9,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Writes the documents and the JSON Schema of the jar that {@code brand} has written, and compares
- * its fields with those of the last release.
+ * Writes the documents and the JSON Schema of each product in the jar that {@code brand} has
+ * written, and compares its fields with those of the last release.
  */
 @Mojo(
     name = "documents",
@@ -32,18 +32,22 @@ public final class DocumentsMojo extends TelemetryMojo {
   private List<String> failOn = List.of();
 
   @Override
-  JarCommand command() throws MojoExecutionException {
+  List<JarCommand> commands() throws MojoExecutionException {
     var last = lastRelease();
     if (!jar.isFile()) {
       throw new MojoExecutionException("Run the goal brand first: there is no " + jar);
     } else if (last == null && !failOn.isEmpty()) {
       throw new MojoExecutionException("failOn needs lastRelease");
     }
+    claim(
+        normalized(outputDirectory).toString(),
+        List.of(normalized(jar), profile()),
+        "outputDirectory");
     var dictionary = new JarCommand(jar, "dictionary", profile());
     addClassPath(dictionary);
     dictionary.option("--to", outputDirectory);
     dictionary.option("--diff", last);
     failOn.forEach(change -> dictionary.option("--fail-on", change.strip()));
-    return dictionary;
+    return List.of(dictionary);
   }
 }

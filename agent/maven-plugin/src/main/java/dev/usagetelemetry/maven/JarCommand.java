@@ -34,6 +34,10 @@ final class JarCommand {
     }
   }
 
+  List<String> arguments() {
+    return List.copyOf(arguments);
+  }
+
   /**
    * Runs the command, and logs its output. The arguments go into a file in {@code folder}, because
    * a class path can be too long for a command line, and the locale may garble a company's name.

@@ -4,13 +4,17 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import javax.inject.Inject;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.RepositorySystemSession;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +28,12 @@ public abstract class TelemetryMojo extends AbstractMojo {
   /** The profile: a file, or the id of a built-in one. Required unless the goal is skipped. */
   @Parameter(property = "usage-telemetry.profile")
   private @Nullable String profile;
+
+  /**
+   * More products that the jar reports, and components that add to them: files, or ids of built-in
+   * profiles.
+   */
+  @Parameter List<String> otherProfiles = List.of();
 
   /** Your own agent jar, which {@code brand} writes. */
   @Parameter(defaultValue = "${project.build.directory}/usage-telemetry/telemetry.jar")
@@ -49,9 +59,12 @@ public abstract class TelemetryMojo extends AbstractMojo {
   @Parameter(defaultValue = "${repositorySystemSession}", readonly = true)
   private RepositorySystemSession session;
 
+  @Parameter(defaultValue = "${mojoExecution}", readonly = true)
+  private MojoExecution execution;
+
   @Inject private RepositorySystem system;
 
-  abstract JarCommand command() throws MojoExecutionException;
+  abstract List<JarCommand> commands() throws MojoExecutionException;
 
   void finish() {}
 
@@ -62,7 +75,9 @@ public abstract class TelemetryMojo extends AbstractMojo {
       return;
     }
     try {
-      command().run(Path.of(project.getBuild().getDirectory()), getLog());
+      for (var command : commands()) {
+        command.run(Path.of(project.getBuild().getDirectory()), getLog());
+      }
     } catch (IOException failed) {
       throw new MojoExecutionException("Cannot run the agent's jar: " + failed, failed);
     } catch (InterruptedException ended) {
@@ -112,8 +127,37 @@ public abstract class TelemetryMojo extends AbstractMojo {
     command.option("--classpath", classPath.isEmpty() ? null : classPath);
   }
 
+  /**
+   * Returns the repositories of earlier releases. Maven would otherwise answer with a module of
+   * this very build, if its POM still has the released version.
+   */
   final Repositories repositories() {
-    return new Repositories(system, session, project.getRemoteProjectRepositories());
+    var withoutBuild =
+        new DefaultRepositorySystemSession(session).setWorkspaceReader(null).setCache(null);
+    return new Repositories(system, withoutBuild, project.getRemoteProjectRepositories());
+  }
+
+  /**
+   * Reserves a result of the build, such as a file, so that no execution replaces that of another.
+   *
+   * @param content what the result is made from. Executions that agree on it may share the result.
+   * @param parameter the parameter with which each execution gets a result of its own
+   */
+  final void claim(String result, Object content, String parameter) throws MojoExecutionException {
+    var own = Map.entry(project.getArtifactId() + " (" + execution.getExecutionId() + ")", content);
+    var key = group + ":" + result;
+    if (!session.getData().set(key, null, own)
+        && session.getData().get(key) instanceof Map.Entry<?, ?> earlier
+        && !earlier.getKey().equals(own.getKey())
+        && !earlier.getValue().equals(content)) {
+      throw new MojoExecutionException(
+          "The executions %s and %s both write %s. Give each its own <%s>"
+              .formatted(earlier.getKey(), own.getKey(), result, parameter));
+    }
+  }
+
+  static Path normalized(File file) {
+    return file.toPath().toAbsolutePath().normalize();
   }
 
   final String profile() throws MojoExecutionException {
@@ -138,7 +182,11 @@ public abstract class TelemetryMojo extends AbstractMojo {
       return null;
     }
     var isCoordinates = lastRelease.matches("[^:/\\\\]+(:[^:/\\\\]*){2,4}");
-    return isCoordinates ? repositories().jar(lastRelease) : inModule(lastRelease);
+    var file = isCoordinates ? repositories().jar(lastRelease) : inModule(lastRelease);
+    if (normalized(file).equals(normalized(jar))) {
+      throw new MojoExecutionException("lastRelease is the jar that this build writes: " + jar);
+    }
+    return file;
   }
 
   private File inModule(String name) {

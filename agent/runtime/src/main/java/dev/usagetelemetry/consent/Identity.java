@@ -1,5 +1,6 @@
 package dev.usagetelemetry.consent;
 
+import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.model.Precision;
 import dev.usagetelemetry.model.Profile.Rank;
 import dev.usagetelemetry.model.ProfileHeader;
@@ -20,9 +21,11 @@ import java.util.ArrayList;
  * @param moreInformation a URL; empty if there is none
  * @param command the command of the jar that shows what is collected
  * @param optOutSetting the product's own setting that opts out too; empty if it has none
- * @param isAnonymous whether messages are coarse and without ids, so that few stand out and none
- *     can be linked to the next
+ * @param isAnonymous whether messages are coarse, without ids and without a configured header
+ *     field, so that few stand out and none can be linked to the next
  * @param service the service label of the messages; empty if they have none
+ * @param headerFields the names of the configured header fields, as in "the header field X-Token";
+ *     empty if there are none
  * @param until the day on which the collection ends; empty if it does not end
  * @param asksForNotices whether the endpoint's response can bring notices, such as advisories
  */
@@ -36,6 +39,7 @@ public record Identity(
     String optOutSetting,
     boolean isAnonymous,
     String service,
+    String headerFields,
     String until,
     boolean asksForNotices) {
 
@@ -69,6 +73,7 @@ public record Identity(
   public static Identity of(ProfileHeader header, Settings settings, boolean isStandalone) {
     var product = settings.product().orElse(header.product());
     var company = company(header, settings);
+    var headers = isRedirected(settings) ? settings.policy().get().headers() : settings.headers();
     return new Identity(
         product,
         settings.isThirdParty() && !company.isEmpty()
@@ -84,9 +89,13 @@ public record Identity(
         optOutVariable(header, settings),
         header
             .optOutSetting()
-            .orElse(header.hasConfiguration() ? "usage.telemetry.optout" + IN_CONFIGURATION : ""),
-        settings.precision() == Precision.STRICT && settings.service().isEmpty(),
+            .orElse(
+                header.hasConfiguration() ? "usage.telemetry.optout=true" + IN_CONFIGURATION : ""),
+        settings.precision() == Precision.STRICT
+            && settings.service().isEmpty()
+            && headers.isEmpty(),
         settings.service().isPresent() ? settings.service().get().text() : "",
+        headers.isEmpty() ? "" : HeaderField.describe(headers),
         settings.until().isPresent() ? settings.until().get().toString() : "",
         settings.asksForNotices());
   }
@@ -178,12 +187,16 @@ public record Identity(
     return variables.get(0);
   }
 
+  private static boolean isRedirected(Settings settings) {
+    return settings.policy().isPresent() && settings.policy().get().endpoint().isPresent();
+  }
+
   /**
    * Returns who collects the data: "your organization" if a policy redirects the messages, else the
    * company from the settings or the profile, else the endpoint's host, else an empty string.
    */
   private static String company(ProfileHeader header, Settings settings) {
-    if (settings.policy().isPresent() && settings.policy().get().endpoint().isPresent()) {
+    if (isRedirected(settings)) {
       return YOUR_ORGANIZATION;
     } else if (settings.company().isPresent()) {
       return settings.company().get();

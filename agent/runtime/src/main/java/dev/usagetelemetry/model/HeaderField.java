@@ -86,4 +86,14 @@ public record HeaderField(String name, String value) {
   public String toString() {
     return name;
   }
+
+  /** Names these fields for a sentence, without their values, which may be secrets. */
+  public static String describe(List<HeaderField> fields) {
+    var names = new ArrayList<String>();
+    for (var field : fields) {
+      names.add(field.name());
+    }
+    return (names.size() == 1 ? "the header field " : "the header fields ")
+        + String.join(", ", names);
+  }
 }

@@ -67,6 +67,7 @@ class TelemetryLoopTest {
           false,
           "",
           "",
+          "",
           false);
   private static final Outcome DELIVERED = new Outcome.Delivered();
   private static final Outcome STATUS_500 =

@@ -40,6 +40,23 @@ class DisclosedWordsTest {
   }
 
   @Test
+  void a_header_field_is_named_without_its_value_and_nothing_is_then_anonymous() throws Exception {
+    set("privacy=strict");
+    jvm.brand.put("headers", "X-Customer=bank-4711");
+
+    assertThat(jvm.disclosure("kafka"))
+        .contains("It is sent with the header field X-Customer, which may identify you.")
+        .doesNotContain("anonymous", "bank-4711");
+  }
+
+  @Test
+  void a_products_own_switch_is_named_with_the_value_that_turns_it_off() throws Exception {
+    assertThat(jvm.disclosure("hazelcast"))
+        .contains("You can also turn telemetry off with hazelcast.phone.home.enabled=false or");
+    assertThat(jvm.disclosure("spring-boot")).contains("off with usage.telemetry.optout=true in");
+  }
+
+  @Test
   void without_a_page_it_names_the_command_that_shows_what_is_collected() throws Exception {
     jvm.brand.remove("more-information");
     assertDisclosed(

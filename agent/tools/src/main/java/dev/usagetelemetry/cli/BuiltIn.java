@@ -28,8 +28,7 @@ public final class BuiltIn {
    * vendor's jar for one product, that can be the vendor's name for it.
    */
   public static Optional<String> idOfProduct(String name) {
-    var products =
-        named().stream().filter(id -> NamedProfile.read(id).rank() != Rank.COMPONENT).toList();
+    var products = namedProducts();
     if (products.size() == 1 && name.equalsIgnoreCase(brand().get("product"))) {
       return Optional.of(products.get(0));
     }
@@ -73,6 +72,11 @@ public final class BuiltIn {
    */
   public static List<String> named() {
     return Brand.productsOf(brand());
+  }
+
+  /** Returns the ids in {@link #named} that are products, and no components. */
+  public static List<String> namedProducts() {
+    return named().stream().filter(id -> NamedProfile.read(id).rank() != Rank.COMPONENT).toList();
   }
 
   /**

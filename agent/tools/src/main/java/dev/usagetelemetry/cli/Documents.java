@@ -24,6 +24,11 @@ public final class Documents {
    */
   private static final Pattern BEGINNING = Pattern.compile("^([0-9]*)([#+=.)-])(?=[#=\\s-]|$)");
 
+  /** Matches a web address without the punctuation after it, or a mail address, in escaped HTML. */
+  private static final Pattern ADDRESS =
+      Pattern.compile(
+          "(https?://(?:[^\\s&]|&amp;)*[^\\s&.,;:!?)'])|[\\w.+-]+@[\\w-]+(?:\\.[\\w-]+)+");
+
   private Documents() {}
 
   /**
@@ -81,6 +86,15 @@ public final class Documents {
   static String markdown(String text) {
     var escaped = MARKUP.matcher(text).replaceAll("\\\\$0");
     return BEGINNING.matcher(escaped).replaceFirst("$1\\\\$2");
+  }
+
+  /** Escapes a text as HTML, and makes links of its web and mail addresses. */
+  public static String htmlWithLinks(String text) {
+    return ADDRESS
+        .matcher(html(text))
+        .replaceAll(
+            found ->
+                found.group(1) == null ? "<a href=\"mailto:$0\">$0</a>" : "<a href=\"$0\">$0</a>");
   }
 
   private static String html(String text) {

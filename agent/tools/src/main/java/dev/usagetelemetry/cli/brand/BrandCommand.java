@@ -272,9 +272,7 @@ public final class BrandCommand extends Command {
     branded.add(SERVICES, ManifestCommand.services(processings));
     var lastFields = new TreeMap<String, String>();
     if (since != null) {
-      for (var product : products(named)) {
-        lastFields.put(product.id(), OldFields.line(since, product.id()));
-      }
+      lastFields.putAll(OldFields.lines(since, products(named).stream().map(Profile::id).toList()));
       branded.add(OldFields.HISTORY, OldFields.history(since, lastFields.values()));
     }
     var version = brand.getOrDefault("version", Typed.text(release));

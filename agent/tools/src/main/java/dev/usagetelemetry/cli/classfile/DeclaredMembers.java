@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Finds the types of the fields, methods and elements that a profile can read from a value of a
@@ -209,6 +210,25 @@ public final class DeclaredMembers {
   public boolean hasImplementation(JavaType type) {
     return classes.isConcrete(type.name())
         || classes.subtypesOf(type.name()).stream().anyMatch(classes::isConcrete);
+  }
+
+  /** Returns the enums that the overloads of a called method take as their argument at an index. */
+  public Set<JavaType> enumsAt(JavaType of, Expr.Call call, int index) {
+    var listed = new ListedValues(classes);
+    return anywhere(
+        of.each(),
+        shape ->
+            shape.methods().stream()
+                .filter(
+                    each ->
+                        each.name().equals(call.method())
+                            && each.parameterCount() == call.arguments().size())
+                .map(
+                    each ->
+                        Signature.ofMethod(each.signature(), variables(shape, of.each()))
+                            .get(index))
+                .filter(type -> !listed.constants(type).isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new)));
   }
 
   public List<String> overloads(JavaType of, String name) {

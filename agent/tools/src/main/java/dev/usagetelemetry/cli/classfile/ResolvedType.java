@@ -180,6 +180,14 @@ public sealed interface ResolvedType {
       }
     }
 
+    /** A method exists, but an argument names no constant of the enum that it takes. */
+    record NoConstant(String step, String reason) implements Missing {
+      @Override
+      public String why() {
+        return step + ": " + reason;
+      }
+    }
+
     /** A step is applied to a value of the wrong type, such as {@code [*]} to a number. */
     record WrongType(String step, JavaType found, Needed needed) implements Missing {
       @Override

@@ -4,15 +4,21 @@ import dev.usagetelemetry.cli.BuiltIn;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.ListsOption;
+import dev.usagetelemetry.cli.NamedProfile;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.report.FieldSet;
 import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.Brand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,7 +101,8 @@ public final class DictionaryCommand extends Command {
   @Option(
       names = "--to",
       paramLabel = "FOLDER",
-      description = "Writes all documents and the schema into this folder, in place of one format.")
+      description =
+          "Writes all documents and the schema into this folder, in place of one format. Each other product of a branded jar gets a subfolder.")
   private @Nullable Path folder;
 
   @Override
@@ -103,64 +110,97 @@ public final class DictionaryCommand extends Command {
     if (old == null && !forbidden.isEmpty()) {
       throw usageError("--fail-on needs --diff");
     }
-    var profile = lists.read(idOrFile(), err()).profile();
-    var processing =
-        Processing.of(profile, facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts));
-    var changes = old == null ? null : changesSince(old, profile, processing);
-    var changed = changes == null ? "" : changes.markdown();
-    if (folder != null) {
-      writeAll(folder, processing, changed);
-      out().print(changed);
-    } else if (changes != null && format != Format.REVIEW) {
-      out().print(changed);
-    } else {
-      out().print(document(format, processing, changed));
+    var asked = DocumentedProfile.read(name, lists, err());
+    var products = new LinkedHashMap<>(Map.of(asked.id(), asked));
+    BuiltIn.namedProducts().forEach(id -> products.computeIfAbsent(id, NamedProfile::read));
+    var known = facts == null ? VendorFacts.ofThisJar() : VendorFacts.of(facts);
+    var before = fieldsBefore(asked, products.keySet());
+    var failures = new ArrayList<>(removedProfiles());
+    var documented = folder == null ? List.of(asked) : List.copyOf(products.values());
+    for (var profile : documented) {
+      var processing = Processing.of(profile, known);
+      var last = before.get(profile.id());
+      var changes = last == null ? null : new FieldChanges(last, fieldsNow(profile, processing));
+      var changed = changes == null ? "" : changes.markdown();
+      var label = documented.size() > 1 ? profile.id() + ": " : "";
+      if (folder != null) {
+        writeAll(folder, profile.id().equals(asked.id()) ? "" : profile.id(), processing, changed);
+        out()
+            .print(
+                changed.isEmpty() || label.isEmpty()
+                    ? changed
+                    : "# " + profile.id() + "\n\n" + changed + "\n");
+      } else {
+        out()
+            .print(
+                changes != null && format != Format.REVIEW
+                    ? changed
+                    : document(format, processing, changed));
+      }
+      for (var change : changes == null ? List.<FieldChanges.Change>of() : changes.all()) {
+        change
+            .kinds()
+            .filter(forbidden::contains)
+            .forEach(kind -> failures.add(label + kind.of(change.key())));
+      }
     }
-    if (changes != null) {
-      requireAllowed(changes);
+    if (!failures.isEmpty()) {
+      out().flush();
+      throw new Failed(String.join(", ", failures));
     }
     return SUCCESS;
   }
 
-  /**
-   * Compares the fields with older ones. For a profile's file, a jar without a brand takes that of
-   * the old jar, so that the vendor's settings and choice of components do not appear as changes of
-   * the profile.
-   */
-  private FieldChanges changesSince(File old, Profile profile, Processing processing)
+  /** Returns the fields of {@code --diff} by product. A product that is new has had no fields. */
+  private Map<String, FieldSet> fieldsBefore(Profile asked, Set<String> ids)
       throws BadSetting, IOException {
-    var before = OldFields.in(old, profile.id());
-    var takesOldBrand = Files.isRegularFile(name) && OldFields.isJar(old) && Brand.read().isEmpty();
-    return new FieldChanges(
-        before, takesOldBrand ? OldFields.ifBakedInto(old, profile) : processing.fields());
-  }
-
-  private String idOrFile() {
-    var typed = name.toString();
-    return Files.isRegularFile(name) || BuiltIn.ids().contains(typed)
-        ? typed
-        : BuiltIn.idOfProduct(typed.strip()).orElse(typed);
-  }
-
-  private void requireAllowed(FieldChanges changes) {
-    var found =
-        changes.all().stream()
-            .flatMap(
-                change ->
-                    change.kinds().filter(forbidden::contains).map(kind -> kind.of(change.key())))
-            .toList();
-    if (!found.isEmpty()) {
-      out().flush();
-      throw new Failed(String.join(", ", found));
+    if (old == null) {
+      return Map.of();
+    } else if (!OldFields.isJar(old)) {
+      return Map.of(asked.id(), OldFields.ofProfile(old));
     }
+    var before = new HashMap<String, FieldSet>();
+    ids.forEach(id -> before.put(id, new FieldSet(Map.of())));
+    OldFields.lines(old, List.copyOf(ids)).forEach((id, line) -> before.put(id, FieldSet.of(line)));
+    return before;
+  }
+
+  /**
+   * For a profile's file, a jar without a brand takes that of the old jar, so that the vendor's
+   * settings and choice of components do not appear as changes of the profile.
+   */
+  private FieldSet fieldsNow(Profile profile, Processing processing)
+      throws BadSetting, IOException {
+    return old != null
+            && Files.isRegularFile(name)
+            && OldFields.isJar(old)
+            && Brand.read().isEmpty()
+        ? OldFields.ifBakedInto(old, profile)
+        : processing.fields();
+  }
+
+  /** Guarding a whole jar against removed fields also guards it against a removed profile. */
+  private List<String> removedProfiles() throws BadSetting, IOException {
+    if (folder == null
+        || old == null
+        || !OldFields.isJar(old)
+        || !forbidden.contains(FieldChanges.Kind.REMOVED)) {
+      return List.of();
+    }
+    return OldFields.profilesOf(old).stream()
+        .filter(id -> !Brand.includes(BuiltIn.named(), id))
+        .map(id -> FieldChanges.Kind.REMOVED.of("the profile " + id))
+        .toList();
   }
 
   /**
    * Writes the dictionary, the privacy documents and the JSON Schema into a folder. The schema's
    * file is named after the profile's id, because the collector takes the product's id from that
    * name.
+   *
+   * @param subfolder where the documents go. The schemas of all products share one folder.
    */
-  private static void writeAll(Path folder, Processing processing, String changes)
+  private static void writeAll(Path folder, String subfolder, Processing processing, String changes)
       throws IOException {
     var files =
         Map.of(
@@ -171,9 +211,10 @@ public final class DictionaryCommand extends Command {
             Format.RECORD, "record.md",
             Format.REVIEW, "review.md");
     Files.createDirectories(folder.resolve("schema"));
+    var own = Files.createDirectories(folder.resolve(subfolder));
     for (var file : files.entrySet()) {
-      Files.writeString(
-          folder.resolve(file.getValue()), document(file.getKey(), processing, changes));
+      var to = file.getKey() == Format.JSON_SCHEMA ? folder : own;
+      Files.writeString(to.resolve(file.getValue()), document(file.getKey(), processing, changes));
     }
   }
 

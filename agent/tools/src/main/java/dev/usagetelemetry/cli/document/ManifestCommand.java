@@ -4,6 +4,7 @@ import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.ListsOption;
 import dev.usagetelemetry.settings.BadSetting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +49,9 @@ public final class ManifestCommand extends Command {
   @Mixin private ListsOption lists;
 
   @Override
-  public Integer call() throws BadSetting {
+  public Integer call() throws BadSetting, IOException {
     var processing =
-        Processing.of(lists.read(profile.toString(), err()).profile(), VendorFacts.ofThisJar());
+        Processing.of(DocumentedProfile.read(profile, lists, err()), VendorFacts.ofThisJar());
     out()
         .print(
             format == Format.TOPTOUT

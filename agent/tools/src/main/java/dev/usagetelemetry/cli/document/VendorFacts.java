@@ -37,8 +37,7 @@ public record VendorFacts(Map<String, String> values, String text) {
    * The keys that a facts file must have, so that users know whom to ask and when their data is
    * deleted.
    */
-  private static final List<String> REQUIRED =
-      List.of("controller", "contact", "purpose", "retention");
+  static final List<String> REQUIRED = List.of("controller", "contact", "purpose", "retention");
 
   private static final int MAX_FILE_BYTES = 64 * 1024;
 

@@ -60,6 +60,51 @@ class ProductDocumentsTest {
         .contains("The node that leads the cluster");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"dictionary.md", "notice.md", "record.md", "review.md", "what-we-collect.html"})
+  void a_document_names_all_that_travels_with_a_message_but_no_secret(String name)
+      throws Exception {
+    var brand = new HashMap<>(VENDOR);
+    brand.put("privacy", "strict");
+    assertThat(document(name, "kafka", brand))
+        .contains("anonymous")
+        .doesNotContain("header field", "to the second", "asks for notices");
+
+    brand.putAll(Map.of("headers", "X-Customer=bank-4711", "format", "otlp", "notices", "true"));
+
+    assertThat(document(name, "kafka", brand))
+        .contains("the header field X-Customer", "to the second", "asks for notices")
+        .doesNotContain("bank-4711", "anonymous", "stand out with");
+    assertThat(services(brand)).contains("X-Customer").doesNotContain("bank-4711", "nymous");
+  }
+
+  @Test
+  void a_field_without_a_why_has_the_vendors_purpose_and_the_page_links_to_the_vendor()
+      throws Exception {
+    var facts =
+        Map.of(
+            "controller", "Example Ltd",
+            "contact", "Write to privacy@example.com.",
+            "purpose", "To plan",
+            "retention", "A year",
+            "figures", "Monthly (https://example.com/figures?a=1&b=2), \"https://example.com/x\"");
+    var profile = NamedProfile.read("../../docs/examples/event-store/event-store.json");
+    var processing = Processing.of(profile, VENDOR, new VendorFacts(facts, ""));
+
+    assertThat(Documents.write("notice.md", processing)).doesNotContain("not specified");
+    assertThat(Documents.write("what-we-collect.html", processing))
+        .contains("href=\"mailto:privacy@example.com\"", "href=\"https://example.com/x\"")
+        .contains("href=\"https://example.com/figures?a=1&amp;b=2\"")
+        .doesNotContain("not specified");
+  }
+
+  @Test
+  void without_facts_the_page_shows_that_nobody_has_said_who_receives_the_data() throws Exception {
+    assertThat(document("what-we-collect.html", "kafka", VENDOR))
+        .contains("Who receives it", "<dt>Whom to contact</dt><dd>not specified</dd>");
+  }
+
   @Test
   void every_document_shows_what_a_vendor_has_written_as_text() throws Exception {
     var facts = new HashMap<String, String>();
