@@ -157,9 +157,14 @@ public final class SubtractionGuard {
       var shown = Math.max(minGroup, (isNearlyAll ? total : count) - blur);
       var most = Math.min(total, shown + blur + (isDivided ? minGroup / 2 : 0));
       var least = Math.max(minGroup, shown - blur);
-      // The nodes of an approximate bar are lowered by more than its installations.
+      // The nodes of an approximate bar are lowered by more than its installations. If these cannot
+      // follow within their stated error, the chart counts only nodes.
       var nodes = division.nodes().count(group.value());
-      shown = nodes == null ? shown : Math.min(shown, nodes.number().longValue());
+      var possible = nodes == null ? shown : Math.min(shown, nodes.number().longValue());
+      if (shown - possible > minGroup / 2) {
+        return new Guarded(division, List.of(), false);
+      }
+      shown = possible;
       var percent = new Figure(shown).percentOf(new Figure(total));
       var bounds = new Rounded(shown, Math.min(shown, least), most);
       shares.add(count <= 0 ? null : rounder.proportion(bounds, Rounded.exact(total), percent));

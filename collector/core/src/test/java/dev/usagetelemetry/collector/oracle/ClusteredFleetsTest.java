@@ -45,7 +45,7 @@ class ClusteredFleetsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {25, 200})
+  @ValueSource(ints = {25, 150})
   void a_hidden_customer_lifts_no_line(int nodes) throws Exception {
     var world =
         fleet(300)
@@ -79,7 +79,7 @@ class ClusteredFleetsTest {
   }
 
   @Test
-  void a_chart_names_the_main_line_that_two_large_customers_cost() throws Exception {
+  void a_chart_names_the_main_line_that_six_large_customers_cost() throws Exception {
     var world =
         new PictureWorld()
             .having(JAVA, 21)
@@ -88,7 +88,7 @@ class ClusteredFleetsTest {
             .with(50, STAYS_UP, VULNERABLE)
             .inClustersOf(60)
             .having(JAVA, 11)
-            .with(2, STAYS_UP, Releases.OLDEST);
+            .with(6, STAYS_UP, Releases.OLDEST);
 
     var page = page(world, 20);
 
