@@ -1,4 +1,4 @@
-// Shows what the address asks for: #PRODUCT/CHART?days=30&find=java&cross=ID. In place of a chart, "all" opens everything.
+// Shows what the address asks for: #PRODUCT/CHART?days=30&find=java. In place of a chart, "all" opens everything.
 // An address without a product shows the first view.
 (function () {
   'use strict';
@@ -11,6 +11,7 @@
   var missing = document.getElementById('missing');
   var section, product, charts, linked;
   var openedBySearch = [];
+  var isPaper = false;
 
   // The address stays that of the view, so that a reader can go on there.
   document.querySelector('header .about a').addEventListener('click', function (click) {
@@ -19,6 +20,7 @@
   });
   all(document, '#endpoint').forEach(function (url) { url.textContent = new URL('.', location.origin + location.pathname); });
   if (sections.length === 0) { return; }
+  all(document, '.count > p').forEach(function (line) { line.innerHTML = line.innerHTML.replace(/\d{4}-\d\d-\d\d/g, '<time>$&</time>'); });
 
   function explain() {
     method.open = true;
@@ -50,32 +52,37 @@
     return !element.closest('[hidden], details:not([open])');
   }
 
-  function chooseCross(id) {
-    all(section, '.crosses select').forEach(function (chooser) {
-      chooser.replaceChildren.apply(chooser, product.crosses.map(function (chart) { return new Option(chart.title, chart.id, false, chart.id === id); }));
-    });
-  }
-
-  function chosenCross(figure) {
-    var chart = product.crosses[figure.querySelector('select').selectedIndex];
-    figure.querySelector('.drawing + p').textContent = chart.words;
-    return chart;
-  }
-
   // Draws only what a reader sees, and again only if it would look different.
   function drawOpen() {
     all(section, '.drawing').filter(isInView).forEach(function (element) {
       var figure = element.closest('figure');
-      var chart = inPeriod(charts.get(element.dataset.chart) || chosenCross(figure));
-      var look = [chart.id, chart.rows.length, element.offsetWidth].join();
+      var chart = inPeriod(charts.get(element.dataset.chart));
+      // These are the widths in a card on A4 or Letter paper.
+      element.style.width = !isPaper ? '' : figure.matches('.charts > .narrow:has(> .unfolded)') ? '300px' : '660px';
+      var look = [chart.id, chart.rows.length, element.offsetWidth, isPaper].join();
       var table = figure.querySelector('.scroll');
-      if (element.look !== look) { Charts.draw(element, chart, product); }
+      if (element.look !== look) { Charts.draw(element, chart, product, isPaper); }
       element.look = look;
-      if (table.look !== look && isInView(table) && (isOverTime(chart) || chart.kind === 'TABLE')) {
-        Charts.fillTable(table, chart);
+      if (table.look !== look && isInView(table) && !table.closest('.table.unfolded') && (isOverTime(chart) || chart.kind === 'TABLE')) {
+        Charts.fillTable(table, chart, isPaper);
         table.look = look;
       }
     });
+    all(document, '.view:not([hidden]) .scroll').filter(isInView).forEach(markCuts);
+  }
+
+  function markCuts(box) {
+    box.classList.toggle('cut-left', box.scrollLeft > 1);
+    box.classList.toggle('cut-right', box.scrollWidth - box.clientWidth - box.scrollLeft > 1);
+  }
+
+  // Paper gets all that is folded away, but a chart's table only if the reader has opened it.
+  function unfoldForPaper(event) {
+    isPaper = event.type === 'beforeprint';
+    all(document, isPaper ? ':is(section.view:not([hidden]) details, .method):not([open])' : '.unfolded').forEach(function (part) {
+      part.open = part.classList.toggle('unfolded', isPaper);
+    });
+    drawOpen();
   }
 
   // Opens the topics around a figure, and returns those that were closed.
@@ -104,9 +111,10 @@
   }
 
   // A version is one word: "4.1" finds 4.1.2, but neither 4.10 nor 3.4.1. A field's path may be typed in any order.
+  // A plural finds its singular too.
   function patterns(typed) {
     return typed.split(/\s+/).flatMap(function (word) { return /^\d/.test(word) ? word.replace(/\.x?$/, '') : word.split('.'); }).filter(Boolean).map(function (word) {
-      var literal = word.replace(/[^\w]/g, '\\$&');
+      var literal = word.replace(/(?<=[a-z]{4})s$/i, '').replace(/[^\w]/g, '\\$&');
       return new RegExp(/^\d/.test(word) ? '(^|[^\\d.])' + literal + '(?!\\d)' : literal, 'i');
     });
   }
@@ -124,16 +132,21 @@
       list.open = words.length > 0 && hasAllWords(spacedText(list));
       if (list.open) { openedBySearch.push(list); }
     });
-    // An advisory that is not found may be of something that was not checked.
-    var checked = section.querySelector('[data-checked]');
-    var scope = !found.length && checked ? '. The search knows ids, not nicknames. ' + checked.textContent : '';
     section.classList.toggle('searching', words.length > 0);
-    document.getElementById('found').textContent = words.length ? (found.length || 'Nothing') + ' found in ' + product.name + scope : '';
+    document.getElementById('found').textContent = words.length ? (found.length || 'Nothing') + ' found in ' + product.name + (found.length ? '' : '. ' + whyNothing()) : '';
+  }
+
+  function whyNothing() {
+    var typed = search.value.toLowerCase().split(/\s+/);
+    if (typed.some(Charts.isAdvisory)) {
+      // An advisory that is not found may be of something that was not checked.
+      return section.querySelector('[data-checked]')?.textContent ?? 'It was not checked for advisories.';
+    }
+    return typed.some(Charts.isVersion) ? 'A rare version or value may be part of "other".' : 'The search knows only the titles, values and ids on this page.';
   }
 
   function address(id, name, words) {
-    var chooser = id === section.id && section.querySelector('.crosses select');
-    var choices = [['days', period.value], ['find', words], ['cross', chooser && chooser.selectedIndex > 0 && chooser.value]].filter(function (choice) { return choice[1]; });
+    var choices = [['days', period.value], ['find', words]].filter(function (choice) { return choice[1]; });
     return '#' + id + (name ? '/' + encodeURI(name) : '') + (choices.length ? '?' + new URLSearchParams(choices) : '');
   }
 
@@ -172,9 +185,8 @@
     var view = named || (missing.hidden && (path[1] || parts[1]) ? sections[0] : views[0]);
     section = sections.includes(view) ? view : sections[0];
     product = Charts.figures.products.find(function (each) { return each.id === section.id; });
-    charts = new Map(product.charts.concat(product.trends).map(function (chart) { return [chart.id, chart]; }));
+    charts = new Map(product.charts.concat(product.trends, product.crosses).map(function (chart) { return [chart.id, chart]; }));
     linked = path[1];
-    chooseCross(choices.get('cross'));
     // The table of services has its own search.
     if (nameOf(view) !== 'services') {
       period.value = choices.get('days');
@@ -185,7 +197,7 @@
     all(document, 'main > .controls, #found').forEach(function (part) { part.hidden = view !== section; });
     if (linked === 'all' || path[0] === method.id) { method.open = true; }
     find();
-    all(section, 'figure').forEach(function (figure) {
+    all(section, '[data-name]').forEach(function (figure) {
       if (figure.classList.toggle('linked', figure.dataset.name === linked) || linked === 'all') { reveal(figure); }
     });
     if (linked === 'all') { all(section, '.exposure details, details.unused').forEach(function (list) { list.open = true; }); }
@@ -212,8 +224,13 @@
   }
 
   show();
-  all(document, '#period, .crosses select').forEach(function (select) { select.addEventListener('change', choose); });
-  search.addEventListener('input', afterAPause(choose));
+  period.addEventListener('change', choose);
+  search.addEventListener('input', afterAPause(function () {
+    choose();
+    if (search.value) { document.getElementById('found').scrollIntoView({ block: 'nearest' }); }
+  }));
+  all(document, '.scroll').forEach(function (box) { box.addEventListener('scroll', markCuts.bind(null, box)); });
+  ['beforeprint', 'afterprint'].forEach(function (type) { addEventListener(type, unfoldForPaper); });
   document.addEventListener('toggle', drawOpen, true);
   addEventListener('hashchange', function () {
     show();

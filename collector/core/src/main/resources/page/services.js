@@ -69,7 +69,7 @@
   // Returns the test of a row for one word of the search. A version that follows the name of a part must be that part's.
   function matcher(word, at, all) {
     var version = word.replace(/\.x?$/, '');
-    var isVersion = /^\d/.test(word);
+    var isVersion = Charts.isVersion(word);
     var named = partsNamed(isVersion ? all[at - 1] : '');
     if (named.size) {
       return function (row) {
@@ -99,10 +99,11 @@
   }
 
   // A search for an advisory cannot find the services in which its package is not checked.
-  function result(typed, scope) {
-    if (!found.length) { return 'Nothing found. The search knows whole words and ids, not nicknames. ' + scope; }
-    var isAdvisory = typed.some(function (word) { return /^(ghsa-|[a-z-]+-\d{4}(-|$)|(\d{4}-)?\d{4,}$)/.test(word); });
-    return found.length + ' found' + (isAdvisory ? '. Others may be affected too: a service is checked only for the parts that its row names.' : '');
+  function result(typed, matching, scope) {
+    var count = (found.length || 'Nothing') + ' found' + (severity && ' with the filter "' + severity + '", and ' + (matching.length || 'nothing') + ' without it');
+    var isAdvisory = typed.some(Charts.isAdvisory);
+    if (matching.length) { return count + (isAdvisory ? '. Others may be affected too: a service is checked only for the parts that its row names.' : ''); }
+    return count + (typed.some(Charts.isVersion) && !isAdvisory ? '. No row names this version.' : '. The search knows whole words and ids, not nicknames. ' + scope);
   }
 
   function filter() {
@@ -117,8 +118,8 @@
     show(FIRST_ROWS);
     showAll.parentElement.scrollTop = 0;
     var status = services.querySelector('[role=status]');
-    status.textContent = typed.length || severity ? result(typed, status.dataset.scope) : '';
-    document.querySelector('nav a[data-view=services]').hash = address();
+    status.textContent = typed.length || severity ? result(typed, matching, status.dataset.scope) : '';
+    document.querySelector('nav a[data-view=services]')?.setAttribute('href', address());
   }
 
   function address() {
@@ -135,7 +136,9 @@
     var parts = location.hash.split('?');
     var choices = new URLSearchParams(parts[0] === '#services' ? parts[1] : '');
     search.value = choices.get('find');
-    severity = buttons.some(function (button) { return button.value === choices.get('severity'); }) ? choices.get('severity') : '';
+    severity = (choices.get('severity') || '').toLowerCase();
+    // A link may ask for a severity that no row has now. Its button lets the reader turn the filter off.
+    if (severity && !buttons.some(function (button) { return button.value === severity; })) { buttons.push(severityButton(severity)); }
     filter();
   }
 

@@ -23,7 +23,17 @@ class MessageToPageIT {
       assertThat(collector.get("/")).contains("There is no data yet", "USAGE_TELEMETRY_ENDPOINT=");
 
       assertThat(collector.post("shop", "{}".getBytes(UTF_8)).status()).isEqualTo(404);
-      assertThat(collector.get("/")).contains("a message was refused with 404", "--schema");
+      assertThat(collector.get("/"))
+          .contains(
+              "a message was refused with 404",
+              "dictionary shop --to documents",
+              "--schema documents/schema/shop.json");
+      collector.post("", "{}".getBytes(UTF_8), "Usage-Telemetry-Product", "my-server");
+      assertThat(collector.get("/")).contains("no schema for the product my-server.");
+      collector.post("", "{}".getBytes(UTF_8), "Usage-Telemetry-Product", "planted; reboot");
+      assertThat(collector.get("/"))
+          .contains("its URL or its product is unknown")
+          .doesNotContain("planted");
 
       for (var version : List.of("10.1.30", "11.0.13", "9.0.111")) {
         var message = "{\"version\":\"%s\",\"uptime\":\"01:00:00\"}".formatted(version);

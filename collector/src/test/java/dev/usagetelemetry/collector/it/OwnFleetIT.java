@@ -106,6 +106,7 @@ class OwnFleetIT {
       tab.emulate(390, "dark");
       tab.load(folder.resolve("index.html").toUri().toString());
       tab.expect(SHOWN, PLANTED + ",12:30:00," + LIKE_AN_ID + ",(no label)");
+      assertThat(tab.evaluate("services.innerText")).contains("if its name is invalid");
       tab.expect("document.documentElement.scrollWidth <= innerWidth", "true");
       tab.tabTo("#services input");
       tab.type("Tomcat CVE-2026-777");

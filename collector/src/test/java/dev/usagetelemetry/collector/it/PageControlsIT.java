@@ -66,7 +66,11 @@ class PageControlsIT {
       tab.press("Tab", "x", "y", "z");
       tab.expect(
           "found.textContent + " + IN_VIEW,
-          "Nothing found in JobMQ. The search knows ids, not nicknames. Checked: JobMQ. "
+          "Nothing found in JobMQ. The search knows only the titles, values and ids on this page.");
+      tab.type("CVE-2020-1");
+      tab.expect(
+          "found.textContent + " + IN_VIEW,
+          "Nothing found in JobMQ. Checked: JobMQ. "
               + (minGroup == 1
                   ? ""
                   : "An advisory that affects fewer than 20 installations is not listed. ")

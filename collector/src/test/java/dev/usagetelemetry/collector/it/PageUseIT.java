@@ -134,6 +134,7 @@ class PageUseIT {
         "true");
     tab.click("main p a", "left");
     tab.expect("document.title", "Usage telemetry");
+    tab.expect("document.querySelector('.view:not([hidden])').id", "kafka");
   }
 
   @Test
@@ -164,14 +165,90 @@ class PageUseIT {
   }
 
   @Test
-  void the_choice_in_one_field_by_another_survives_a_reload() throws Exception {
-    var chosen = "document.querySelector('#kafka .crosses select').selectedIndex";
+  void each_cross_table_has_a_link_that_survives_a_reload() throws Exception {
+    var second = "#kafka [data-name=all-crosses] figure + figure";
     tab.load(page + "#kafka/all-crosses");
-    tab.press("Tab", "ArrowDown");
-    tab.expect(chosen, "1");
+    tab.click(second + " h3 a", "left");
 
     tab.load(tab.evaluate("location.href"));
-    tab.expect(chosen, "1");
+    tab.expect(
+        "document.querySelector('%s.linked table')?.checkVisibility()".formatted(second), "true");
+  }
+
+  @Test
+  void a_phone_marks_each_table_that_is_cut_and_shows_the_newest_version_first() throws Exception {
+    tab.emulate(390, "light");
+    tab.load(page + "#kafka/all");
+    tab.evaluate("document.querySelectorAll('#kafka details').forEach(each => each.open = true)");
+    var box = "document.querySelector('#kafka [data-table=versions]')";
+    var newest =
+        tab.evaluate("document.querySelector('#kafka [data-table=version] td').textContent");
+
+    tab.expect(box + ".querySelector('th + th').textContent", newest + " (nodes)");
+    tab.expect(
+        "getComputedStyle(%s, '::before').content".formatted(box), "\"Scroll sideways for more\"");
+    tab.expect(
+        """
+        [...document.querySelectorAll('#kafka .scroll')].filter(each =>
+          each.scrollWidth > each.clientWidth + 1 !== (getComputedStyle(each).maskImage !== 'none')).length""",
+        "0");
+    tab.expect(
+        "document.querySelector('#kafka [data-table=\"configuration.insecure\"]').className",
+        "scroll");
+    tab.expect("document.querySelector('#kafka .headline time').getClientRects().length", "1");
+  }
+
+  @Test
+  void a_search_from_far_down_the_page_brings_its_results_into_view() throws Exception {
+    tab.load(page + "#kafka/all");
+    tab.evaluate("scrollTo(0, 6000); search.focus({preventScroll: true})");
+    tab.type("configuration");
+
+    tab.expect("/^\\d+ found/.test(found.textContent)", "true");
+    tab.expect("found.getBoundingClientRect().top > 0", "true");
+  }
+
+  @Test
+  void a_tables_sticky_heading_does_not_cover_the_focus() throws Exception {
+    tab.load(page + "#all.products");
+
+    tab.expect(
+        """
+        [...document.querySelectorAll('.inventory a')].reverse().filter(link => {
+          link.focus();
+          const box = link.getClientRects()[0];
+          return document.elementFromPoint(box.x + 2, box.y + 2) !== link;
+        }).length""",
+        "0");
+  }
+
+  @Test
+  void a_plural_is_found_and_a_missing_version_gets_no_text_about_advisories() throws Exception {
+    assertThat(figuresFoundBy("cores")).contains("environment.coreCount");
+    figuresFoundBy("9.9.9");
+    assertThat(tab.evaluate("found.textContent"))
+        .contains("A rare version")
+        .doesNotContain("Checked");
+  }
+
+  @Test
+  void a_period_without_points_says_so_in_place_of_an_empty_frame() throws Exception {
+    tab.load(page + "#kafka/versions");
+    tab.evaluate(
+        """
+        Charts.figures.products.find(each => each.id === 'kafka').charts.find(each => each.id === 'versions')
+          .rows.slice(-7).forEach(row => row.fill(null, 1));
+        period.focus()""");
+    tab.press("ArrowDown");
+    tab.expect(VERSIONS + ".innerText", "There are no figures for this period.");
+
+    tab.evaluate("location.hash = '#kafka/versions?days=30'");
+    tab.expect(
+        VERSIONS
+            + ".innerText.includes('no figures') + ' ' + "
+            + VERSIONS
+            + ".querySelectorAll('svg').length",
+        "false 1");
   }
 
   @Test

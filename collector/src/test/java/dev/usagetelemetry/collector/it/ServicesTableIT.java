@@ -25,6 +25,8 @@ class ServicesTableIT {
   private static final String TOMCAT = "org.apache.tomcat.embed:tomcat-embed-core";
   private static final String SHOWN =
       "[...document.querySelectorAll('#services tbody th')].filter(each => each.checkVisibility()).map(each => each.textContent.slice(0, 8)).sort().join(' ')";
+  private static final String STATUS =
+      "document.querySelector('#services [role=status]').textContent";
   private static final String COUNTS =
       "[...document.querySelectorAll('.severities button')].map(each => each.textContent).join()";
 
@@ -143,6 +145,25 @@ class ServicesTableIT {
     tab.expect(SHOWN, "payments");
     tab.click(".severities [value=high]", "left");
     tab.expect(SHOWN, "payments search web");
+  }
+
+  @Test
+  void a_link_to_a_severity_that_no_row_has_shows_no_rows_and_can_be_undone() throws Exception {
+    tab.load(page + "#services?severity=low");
+    tab.expect(SHOWN, "");
+    tab.expect(STATUS, "Nothing found with the filter \"low\", and 5 without it");
+
+    tab.click(".severities [value=low]", "left");
+    tab.expect(SHOWN, "billing mailer payments search web");
+  }
+
+  @Test
+  void a_miss_names_the_filter_or_the_version_that_has_caused_it() throws Exception {
+    tab.load(page + "#services?find=mailer&severity=high");
+    tab.expect(STATUS, "Nothing found with the filter \"high\", and 1 without it");
+
+    tab.load(page + "#services?find=java+7");
+    tab.expect(STATUS, "Nothing found. No row names this version.");
   }
 
   @Test

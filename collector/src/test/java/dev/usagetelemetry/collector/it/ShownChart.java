@@ -36,29 +36,22 @@ record ShownChart(
         for (const element of section.querySelectorAll('.drawing')) {
           const figure = element.closest('figure');
           const own = selector => [...figure.querySelectorAll(selector)].filter(each => each.closest('figure') === figure);
-          const chooser = figure.querySelector('select:has(option[value*=" by "])');
-          for (const id of chooser ? [...chooser.options].map(each => each.value) : [element.dataset.chart]) {
-            if (chooser) {
-              chooser.value = id;
-              chooser.dispatchEvent(new Event('change', { bubbles: true }));
-            }
-            element.scrollIntoView();
-            await frame();
-            const link = own('a[download$=".csv"]')[0];
-            link.addEventListener('click', click => click.preventDefault());
-            link.click();
-            const option = echarts.getInstanceByDom(element)?.getOption();
-            const value = each => each?.value ?? each;
-            charts.push({
-              id,
-              text: own('figcaption, p').map(each => each.textContent).join(' '),
-              table: own('tr').map(row => [...row.cells].map(cell => cell.textContent)),
-              csv: decodeURIComponent(link.href.slice(link.href.indexOf(',') + 1)),
-              names: option ? (option.xAxis[0].data ?? option.yAxis[0].data).map(value).map(String) : [],
-              series: Object.fromEntries((option?.series ?? []).map(each => [each.name, each.data.map(value)])),
-              texts: [...element.querySelectorAll('text')].map(each => each.textContent)
-            });
-          }
+          element.scrollIntoView();
+          await frame();
+          const link = own('a[download$=".csv"]')[0];
+          link.addEventListener('click', click => click.preventDefault());
+          link.click();
+          const option = echarts.getInstanceByDom(element)?.getOption();
+          const value = each => each?.value ?? each;
+          charts.push({
+            id: element.dataset.chart,
+            text: own('figcaption, p').map(each => each.textContent).join(' '),
+            table: own('tr').map(row => [...row.cells].map(cell => cell.textContent)),
+            csv: decodeURIComponent(link.href.slice(link.href.indexOf(',') + 1)),
+            names: option ? (option.xAxis[0].data ?? option.yAxis[0].data).map(value).map(String) : [],
+            series: Object.fromEntries((option?.series ?? []).map(each => [each.name, each.data.map(value)])),
+            texts: [...element.querySelectorAll('text')].map(each => each.textContent)
+          });
         }
         return JSON.stringify(charts);
       })()

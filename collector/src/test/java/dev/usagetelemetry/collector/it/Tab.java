@@ -35,6 +35,7 @@ final class Tab implements AutoCloseable {
   private final WebSocket socket;
   private final BlockingQueue<JsonNode> answers = new LinkedBlockingQueue<>();
   private final Map<String, Object> session = new HashMap<>();
+  private int lastId;
 
   Tab(Process browser, URI address) throws Exception {
     this.browser = browser;
@@ -189,9 +190,13 @@ final class Tab implements AutoCloseable {
 
   private JsonNode call(String method, Map<String, ?> parameters) throws Exception {
     var request = new HashMap<>(session);
-    request.putAll(Map.of("id", 1, "method", method, "params", parameters));
+    request.putAll(Map.of("id", ++lastId, "method", method, "params", parameters));
     socket.sendText(JsonMapper.shared().writeValueAsString(request), true).get();
-    var answer = requireNonNull(answers.poll(3, TimeUnit.MINUTES), method);
+    JsonNode answer;
+    // A test that has timed out leaves its answer behind, which must not fail the next test.
+    do {
+      answer = requireNonNull(answers.poll(3, TimeUnit.MINUTES), method);
+    } while (answer.path("id").asInt() != lastId);
     assertThat(answer.path("error").toString()).as(method).isEmpty();
     return answer.path("result");
   }

@@ -17,8 +17,9 @@ public final class RecentRefusals {
   /**
    * One refusal.
    *
-   * @param time cut to the minute, so that a flood of refusals changes the page only once a minute
-   * @param advice the cause and its remedy, which never quote the request
+   * @param time cut to the minute, so that a repeated refusal changes the page only once a minute
+   * @param advice the cause and its remedy, which quote nothing of the request but a valid product
+   *     id
    */
   public record Refusal(Instant time, int status, String advice) {}
 

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.intake;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usagetelemetry.collector.schema.NamedSchema;
 import dev.usagetelemetry.collector.store.Destination;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.RefusedCounts;
@@ -19,6 +20,11 @@ import java.util.stream.Stream;
 final class Refusals {
   /** The metric's product label for a request that names no accepted product. */
   private static final String NO_PRODUCT = "unknown";
+
+  private static final String LACKS_SCHEMA =
+      "the collector has no schema for the product %1$s. Write it with the server's agent:"
+          + " 'java -jar usage-telemetry-agent.jar dictionary %1$s --to documents', with the profile's file in place of %1$s"
+          + " if the jar lacks it. Then add '--schema documents/schema/%1$s.json'. Also check the endpoint and --products";
 
   private enum Reason {
     INVALID(
@@ -93,16 +99,21 @@ final class Refusals {
     var product =
         refused
             .product()
+            .filter(id -> reason != Reason.UNKNOWN_PRODUCT)
             .or(() -> Optional.of(post.product()).filter(reader.get()::knows))
             .or(() -> reader.get().productOf("", post.named()));
-    recent.add(reason.status, reason.advice);
+    var unknown =
+        refused.product().filter(id -> reason == Reason.UNKNOWN_PRODUCT && NamedSchema.isId(id));
+    var advice = unknown.map(LACKS_SCHEMA::formatted).orElse(reason.advice);
+    recent.add(reason.status, advice);
+    // The log never quotes a path, which may hold a secret.
+    var logged = unknown.equals(Optional.of(post.named())) ? advice : reason.advice;
     losses.count(
         product.orElse(NO_PRODUCT),
         reason,
         () ->
             "A message%s was refused with %d: %s"
-                .formatted(
-                    product.map(id -> " for " + id).orElse(""), refused.status(), reason.advice));
+                .formatted(product.map(id -> " for " + id).orElse(""), refused.status(), logged));
     if (reason != Reason.OTHER_PRODUCT && reason != Reason.UNAUTHORIZED) {
       product.ifPresent(id -> unstored.merge(id, 1L, Long::sum));
     }

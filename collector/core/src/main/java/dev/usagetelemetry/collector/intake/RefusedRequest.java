@@ -45,6 +45,7 @@ public final class RefusedRequest extends Exception {
     this.product = product;
   }
 
+  /** Returns a copy that names the message's product, which the collector may not know. */
   RefusedRequest of(String id) {
     return new RefusedRequest(status, reason, code, id);
   }

@@ -93,6 +93,10 @@ public final class CurrentPage {
   private @Nullable Annotated annotated;
   private @Nullable CompletableFuture<Made> running;
   private @Nullable CompletableFuture<Made> queued;
+
+  /** The last rendering that has ended. Until there is a page, readers get its failure. */
+  private @Nullable CompletableFuture<Made> ended;
+
   private long writesOfRunning;
 
   /** When the last rendering ended, which is checked because a clock may jump back. */
@@ -153,18 +157,19 @@ public final class CurrentPage {
   }
 
   /**
-   * Queues a new rendering, if there is a page, because its inputs have changed. A rendering that
-   * is under way may have missed the change, so it finishes first.
+   * Queues a new rendering, unless nobody has asked for a page yet, because its inputs have
+   * changed. A rendering that is under way may have missed the change, so it finishes first.
    */
   public synchronized void outdate() {
-    if (last != null || running != null) {
+    if (ended != null || running != null) {
       var unused = queue();
     }
   }
 
-  public CompletionStage<String> html() {
+  /** Returns the page. If it is empty and {@code isOwnFleet}, it explains service labels too. */
+  public CompletionStage<String> html(boolean isOwnFleet) {
     var wanted = writes.getAsLong();
-    return including(wanted).thenApply(page -> withNotes(page, wanted));
+    return including(wanted).thenApply(page -> withNotes(page, wanted, isOwnFleet));
   }
 
   public CompletionStage<String> json() {
@@ -206,7 +211,7 @@ public final class CurrentPage {
   private CompletableFuture<Made> nextOrLast(
       @Nullable CompletableFuture<Made> next, Duration timeout) {
     if (last == null) {
-      return requireNonNull(running == null ? queued : running);
+      return requireNonNull(running != null ? running : queued != null ? queued : ended);
     }
     return next == null
         ? CompletableFuture.completedFuture(last)
@@ -219,7 +224,7 @@ public final class CurrentPage {
     if (now.isBefore(cachedFrom)) {
       bucketFullAt = now;
     }
-    var isCached = last != null && !now.isBefore(cachedFrom) && !now.isAfter(cachedUntil);
+    var isCached = !now.isBefore(cachedFrom) && !now.isAfter(cachedUntil);
     return isCached || isRendering() ? null : queue();
   }
 
@@ -235,7 +240,7 @@ public final class CurrentPage {
     return queued;
   }
 
-  private synchronized String withNotes(Made page, long wanted) {
+  private synchronized String withNotes(Made page, long wanted, boolean isOwnFleet) {
     var notes = LiveNotes.ofPublicPage(failure);
     if (page.isPrivate()) {
       var isBehind = page.writes() < wanted && failure.isEmpty();
@@ -254,6 +259,7 @@ public final class CurrentPage {
               isRendering() ? null : cachedUntil,
               failure,
               page.isEmpty() && refusals != null,
+              isOwnFleet,
               refused);
     }
     if (annotated == null || !annotated.page().equals(page) || !annotated.notes().equals(notes)) {
@@ -299,7 +305,8 @@ public final class CurrentPage {
 
   /**
    * Records the end of a rendering, and returns the newest page. The cache time follows the faster
-   * of the last two renderings, because the first ones are slow from class loading.
+   * of the last two renderings, because the first ones are slow from class loading. A failure is
+   * cached too, for twenty times as long as it took.
    */
   private synchronized Optional<Made> finish(Instant began, @Nullable Made made, String cause) {
     var now = clock.instant();
@@ -313,9 +320,11 @@ public final class CurrentPage {
     bucketFullAt =
         Collections.max(List.of(began, bucketFullAt)).plus(took.multipliedBy(REFILL_FACTOR));
     cachedFrom = now;
+    var cost = made == null ? Collections.max(List.of(took, usual)) : usual;
     cachedUntil =
-        now.plus(Collections.max(List.of(usual.multipliedBy(CACHE_TIME_FACTOR), MIN_CACHE_TIME)));
+        now.plus(Collections.max(List.of(cost.multipliedBy(CACHE_TIME_FACTOR), MIN_CACHE_TIME)));
     failure = cause;
+    ended = running;
     running = null;
     isPromised = false;
     return Optional.ofNullable(last);

@@ -53,7 +53,9 @@ public final class DictionaryPage {
       }
     }
     return Html.page(
-        "dictionary.html", Map.of("title", title, "fields", entries, "withServices", withServices));
+        "dictionary.html",
+        Map.of(
+            "id", product.id(), "title", title, "fields", entries, "withServices", withServices));
   }
 
   private static String about(SchemaField field) {

@@ -23,6 +23,7 @@ record LiveNotes(
     @Nullable Instant nextPage,
     String failure,
     boolean awaitsFirstMessage,
+    boolean isOwnFleet,
     List<Refusal> refusals) {
 
   private static final DateTimeFormatter TIME =
@@ -32,7 +33,7 @@ record LiveNotes(
       DateTimeFormatter.ofPattern("uuuu-MM-dd 'at' HH:mm 'UTC'").withZone(ZoneOffset.UTC);
 
   static LiveNotes ofPublicPage(String failure) {
-    return new LiveNotes(null, false, null, failure, false, List.of());
+    return new LiveNotes(null, false, null, failure, false, false, List.of());
   }
 
   String madeAt() {

@@ -52,7 +52,7 @@ public final class Documents {
    * we collect" page.
    */
   public Documents with(CurrentPage page, Products products, boolean withServices) {
-    put(HTML, headers -> page.html(), "/", "/index.html");
+    put(HTML, headers -> page.html(withServices), "/", "/index.html");
     put(JSON, headers -> page.json(), "/figures.json");
     put(METRICS, headers -> Scrapes.metrics(page, headers), "/figures.txt");
     for (var product : products.all()) {

@@ -41,6 +41,7 @@ class CurrentPageTest {
 
   private Figures make() {
     if (fails) {
+      clock.turn(takes);
       throw new IllegalStateException("no disk");
     }
     made++;
@@ -102,12 +103,13 @@ class CurrentPageTest {
 
   @Test
   @ExpectedWarnings("The page cannot be made")
-  void aFailureIsToldAndTheNextReaderTriesAgain() {
+  void aFailureIsToldAndALaterReaderTriesAgain() {
     fails = true;
     var failed = page.json().toCompletableFuture();
     work.remove().run();
     assertThat(failed).isCompletedExceptionally();
     fails = false;
+    clock.turn(Duration.ofSeconds(3));
     var again = page.json();
     work.remove().run();
     assertThat(now(again)).contains("2026-11-28");
@@ -158,18 +160,18 @@ class CurrentPageTest {
   @Test
   @ExpectedWarnings("The page cannot be made")
   void theLastPageStaysWhileNewOnesFailAndSaysSo() {
-    page.html();
+    page.html(false);
     work.remove().run();
     fails = true;
     clock.turn(Duration.ofMinutes(1));
-    var stale = page.html();
+    var stale = page.html(false);
     work.remove().run();
     assertThat(now(stale)).contains("2026-11-28").containsOnlyOnce("This page is out of date");
     assertThat(page.hasFailed()).isTrue();
 
     fails = false;
     clock.turn(Duration.ofMinutes(1));
-    var renewed = page.html();
+    var renewed = page.html(false);
     work.remove().run();
     assertThat(now(renewed)).contains("2026-11-29").doesNotContain("This page is out of date");
     assertThat(page.hasFailed()).isFalse();
@@ -177,7 +179,7 @@ class CurrentPageTest {
 
   /** Asks for the page, and lets the page's thread do all that it has to do. */
   private String reload() {
-    var asked = page.html();
+    var asked = page.html(false);
     while (!work.isEmpty()) {
       work.remove().run();
     }
@@ -207,8 +209,8 @@ class CurrentPageTest {
         () -> {
           meanwhile = () -> {};
           writes++;
-          late.add(page.html());
-          late.add(page.html());
+          late.add(page.html(false));
+          late.add(page.html(false));
         };
     writes++;
 
@@ -266,7 +268,9 @@ class CurrentPageTest {
     page.renewIfDue();
     work.remove().run();
 
-    assertThat(now(page.html())).contains("Made at 12:11 UTC").doesNotContain("Newer messages");
+    assertThat(now(page.html(false)))
+        .contains("Made at 12:11 UTC")
+        .doesNotContain("Newer messages");
   }
 
   @Test
@@ -288,6 +292,39 @@ class CurrentPageTest {
 
     clock.turn(Duration.ofDays(2));
     assertThat(reload()).doesNotContain("was refused");
+  }
+
+  @Test
+  @ExpectedWarnings("The page cannot be made")
+  void readersOfAFirstPageThatFailsTakeATwentiethOfTheTime() {
+    fails = true;
+    takes = Duration.ofSeconds(3);
+    page.html(false);
+    work.remove().run();
+    for (var second = 0; second < 60; second++) {
+      assertThat(page.html(false).toCompletableFuture()).isCompletedExceptionally();
+      assertThat(page.json().toCompletableFuture()).isCompletedExceptionally();
+      assertThat(page.lastMetrics()).isEmpty();
+      clock.turn(Duration.ofSeconds(1));
+    }
+    assertThat(work).isEmpty();
+
+    fails = false;
+    clock.turn(Duration.ofSeconds(1));
+    assertThat(reload()).contains("Made on 2026-11-28");
+  }
+
+  @Test
+  @ExpectedWarnings("The page cannot be made")
+  void changedInputsEndTheWaitAfterAFirstPageThatFailed() {
+    fails = true;
+    page.html(false);
+    work.remove().run();
+    fails = false;
+    page.outdate();
+    work.remove().run();
+
+    assertThat(now(page.html(false))).contains("Made on 2026-11-28");
   }
 
   @Test
