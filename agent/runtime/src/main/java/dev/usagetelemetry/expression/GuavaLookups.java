@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the lookups that Guava's {@code Multimap}, {@code Table} and {@code Multiset} add. */
@@ -42,27 +43,38 @@ public final class GuavaLookups {
     var variables = variables(target.getClass().getName(), method, arguments.length);
     var meant = arguments.clone();
     for (var i = 0; i < meant.length; i++) {
-      if (MethodArguments.isTextOrNumber(meant[i])
-          && !isDeclared(target, variables.get(i), meant[i].getClass(), members)
-          && members.read(target, VIEWS.getOrDefault(variables.get(i), ""))
-              instanceof Collection<?> all) {
-        var match = lookups.onlyEqual(meant[i], all.iterator());
-        if (match == null && method.startsWith("contains")) {
-          return false;
-        }
-        meant[i] = match == null ? meant[i] : match;
+      var declared = declared(target, variables.get(i), members);
+      var sought = meant[i];
+      if (!MethodArguments.isTextOrNumber(sought) || declared == sought.getClass()) {
+        continue;
       }
+      Object match = null;
+      if (MethodArguments.isConvertible(sought, declared)) {
+        match = MethodArguments.convert(declared, sought);
+      } else if (members.read(target, VIEWS.getOrDefault(variables.get(i), ""))
+          instanceof Collection<?> all) {
+        // The container is asked first, because its comparator may ignore case, for example.
+        var isThere = Lookups.ask(all, "contains", false, sought) != null;
+        match = isThere ? sought : lookups.onlyEqual(sought, all.iterator());
+      } else {
+        continue;
+      }
+      if (match == null && method.startsWith("contains")) {
+        return false;
+      }
+      meant[i] = match == null ? sought : match;
     }
     return members.read(target, method, meant);
   }
 
-  /** Returns whether a variable is declared as this class, so that no search is needed. */
-  private static boolean isDeclared(Object target, String variable, Class<?> as, Members members) {
+  /** Returns the declared class of a type variable; {@code Object} if it is unknown. */
+  private static Class<?> declared(Object target, String variable, Members members) {
     return Types.of(target.getClass()).stream()
         .filter(type -> type.isInterface() && type.getName().contains(Lookups.GUAVA))
         .flatMap(type -> Arrays.stream(type.getTypeParameters()))
-        .anyMatch(
-            each ->
-                each.getName().equals(variable) && members.typeArguments().of(target, each) == as);
+        .filter(each -> each.getName().equals(variable))
+        .<Class<?>>flatMap(each -> Stream.ofNullable(members.typeArguments().of(target, each)))
+        .findFirst()
+        .orElse(Object.class);
   }
 }
