@@ -52,7 +52,8 @@ final class CaptureWarnings {
         " capture the object that owns the right one, or delete this capture and its fields.";
     return switch (seen) {
       case NOTHING ->
-          "has seen no object. Delete this capture and its fields, unless it is a lazy bean or needs"
+          "has seen no object. Capture a class that your server does construct, or delete this capture"
+              + " and its fields, unless it is a lazy bean or needs"
               + " another configuration: the object of one request does not describe the server.";
       case ONE -> null;
       case ONE_AFTER_START ->
