@@ -97,6 +97,34 @@ class BadDayAlertsTest {
   }
 
   @Test
+  void servers_that_were_replaced_on_the_last_day_are_no_loss() throws Exception {
+    for (var ago = 9; ago > 0; ago--) {
+      var isReplaced = ago == 1;
+      var first = isReplaced ? 1000 : 0;
+      days.store(
+          "kafka",
+          MONDAY.minusDays(ago),
+          IntStream.range(first, first + 100)
+              .mapToObj(node -> StoredDays.broker("4.0.0", node, node, 1))
+              .map(message -> isReplaced ? message.replace("40.00:00:00", "01:00:00") : message)
+              .toList());
+    }
+
+    assertThat(days.alerts(PUBLIC, MONDAY)).isEmpty();
+  }
+
+  @Test
+  void servers_that_all_restart_each_night_are_watched() throws Exception {
+    var young = "{\"version\": \"1.0.0\", \"uptime\": \"01:00:00\"}";
+    for (var ago = 9; ago > 0; ago--) {
+      days.store("jetty", MONDAY.minusDays(ago), Collections.nCopies(ago == 1 ? 75 : 250, young));
+    }
+
+    assertThat(days.alerts(PUBLIC, MONDAY))
+        .containsExactly("Eclipse Jetty: 75 nodes on 2026-11-22, after 250 a week before");
+  }
+
+  @Test
   void test_runs_are_watched_only_on_request() throws Exception {
     days.store("jetty", MONDAY.minusDays(8), StoredDays.servers("1.0.0", 100));
     days.store(

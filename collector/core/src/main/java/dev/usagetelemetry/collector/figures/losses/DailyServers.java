@@ -23,28 +23,29 @@ import org.jspecify.annotations.Nullable;
  * Counts the nodes of two days so that they can be compared. A restarted server counts once, and
  * short-lived installations count only on request.
  *
- * <p>With lasting ids, the counts are exact. Without them, a process in its first day may be a
- * test, or a server that has restarted before or after its report. The earlier day is settled by
- * the day after it, whose old processes were all running already. The later day has no such
- * successor yet, so its first-day processes count as restarted servers as far as they exceed the
- * usual ones.
+ * <p>A node whose id was seen on several days is counted exactly. Any other process in its first
+ * day may be a test, a replacement, or a server that has restarted before or after its report. The
+ * earlier day is settled by the day after it, whose old processes were all running already. The
+ * later day has no such successor yet, so its first-day processes count as restarted servers as far
+ * as they exceed the usual ones.
  */
 final class DailyServers {
 
   /**
-   * On the day on which all ids change, a restarted server looks short-lived in spite of its id.
+   * The id of a short-lived node tells nothing: it may be a test, a server that replaces another,
+   * or a restarted server on the day on which all ids change.
    */
   private static final SqlTemplate BY_VERSION =
       new SqlTemplate(
           """
           SELECT day, version,
-            count(*) FILTER (is_known AND (${withTests} OR NOT _short_lived)),
+            count(*) FILTER (is_known),
             count(*) FILTER (NOT is_known AND age = 0),
             count(*) FILTER (NOT is_known AND age = 1),
             count(*) FILTER (NOT is_known AND age IS DISTINCT FROM 0)
           FROM (
             SELECT day, version, _short_lived, uptime // 86400 AS age,
-              _linked AND NOT (_short_lived AND day = DATE '${firstDayOfIds}') AS is_known
+              _linked AND (NOT _short_lived OR (${withTests} AND day <> DATE '${firstDayOfIds}')) AS is_known
             FROM ${messages})
           GROUP BY 1, 2
           """);
