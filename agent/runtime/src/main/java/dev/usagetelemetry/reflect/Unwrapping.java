@@ -36,7 +36,7 @@ public final class Unwrapping {
    * opened only where its value is used, since profiles also call its {@code isPresent()}.
    */
   public static @Nullable Object openGuava(@Nullable Object value, Members members) {
-    return value != null && isGuavaOptional(value)
+    return value != null && !isPlain(value) && isGuavaOptional(value)
         ? unwrap(members.call(value, "orNull"), members)
         : value;
   }
@@ -49,6 +49,11 @@ public final class Unwrapping {
 
   public static boolean isGuavaOptional(String className) {
     return className.endsWith(".common.base.Optional");
+  }
+
+  /** Returns whether a value is of a common final class, which is quick to test in a long loop. */
+  public static boolean isPlain(@Nullable Object value) {
+    return value instanceof Boolean || value instanceof String || value instanceof Integer;
   }
 
   /** Returns whether the agent reads a value of this class as its content. */
@@ -78,11 +83,11 @@ public final class Unwrapping {
   }
 
   private static @Nullable Object unwrapOnce(@Nullable Object value, Members members) {
-    if (value == null || !members.isWrapper(value.getClass())) {
+    if (value == null || isPlain(value) || !members.isWrapper(value.getClass())) {
       return value;
     }
     for (var box : WRAPPERS) {
-      if (box.matches(value)) {
+      if (box.includes(value.getClass())) {
         return box.unwrap(value);
       }
     }

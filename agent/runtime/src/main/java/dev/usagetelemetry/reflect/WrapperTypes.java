@@ -62,10 +62,6 @@ public enum WrapperTypes {
     };
   }
 
-  boolean matches(Object value) {
-    return type.isInstance(value);
-  }
-
   boolean includes(Class<?> subtype) {
     return type.isAssignableFrom(subtype);
   }
