@@ -5,6 +5,7 @@ import dev.usagetelemetry.expression.Reading;
 import dev.usagetelemetry.expression.Readings;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Field.Vocabulary;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.VersionText;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * server's text leaves only as a version, a word that the profile lists, or a hashed id. An
  * unusable value throws {@link ReadingFailed}, whose message never contains it.
  */
-final class Gate implements Reading.Visitor<Optional<MessagePart>> {
+final class Gate {
 
   private final Readings readings;
   private final Supplier<Pseudonyms> pseudonyms;
@@ -51,7 +52,15 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
 
   private Optional<MessagePart> read(Field field, Readings deployment) {
     var reading = deployment.read(field);
-    return reading == null ? Optional.empty() : reading.accept(this);
+    if (reading != null) {
+      return field.kind().accept(new Conversion(reading));
+    }
+    // An id that is currently unknown, such as the leader's during an election, may be all zeros.
+    return field.kind() instanceof FieldKind.Id id
+            && id.zeroWhenAbsent()
+            && !deployment.dependsOnGoneObject(field.source().expressions())
+        ? Optional.of(new Value.Pseudonym(Pseudonyms.NONE))
+        : Optional.empty();
   }
 
   /** Returns whether three readings in a row can be those of one number that changes. */
@@ -67,61 +76,65 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     return part.orElse(null) instanceof Value.Count count ? (double) count.value() : Double.NaN;
   }
 
-  @Override
-  public Optional<MessagePart> whole(Reading.Whole reading) {
-    return Optional.of(new Value.Whole(reading.value()));
-  }
+  private final class Conversion implements FieldKind.Visitor<Optional<MessagePart>> {
+    private final Reading reading;
 
-  @Override
-  public Optional<MessagePart> count(Reading.Count reading) {
-    return Optional.of(new Value.Count(reading.value()));
-  }
+    Conversion(Reading reading) {
+      this.reading = reading;
+    }
 
-  @Override
-  public Optional<MessagePart> flag(Reading.Flag reading) {
-    return Optional.of(new Value.Flag(reading.value()));
-  }
+    @Override
+    public Optional<MessagePart> whole(FieldKind.Whole kind) {
+      return Optional.of(new Value.Whole(reading.whole()));
+    }
 
-  @Override
-  public Optional<MessagePart> version(Reading.Version reading) {
-    return Optional.of(versionIn(reading.text()));
-  }
+    @Override
+    public Optional<MessagePart> count(FieldKind.Count kind) {
+      return Optional.of(new Value.Count(reading.count()));
+    }
 
-  @Override
-  public Optional<MessagePart> id(Reading.Id reading) {
-    return Optional.of(new Value.Pseudonym(pseudonyms.get().forId(reading.text())));
-  }
+    @Override
+    public Optional<MessagePart> flag(FieldKind.Flag kind) {
+      return Optional.of(new Value.Flag(reading.flag()));
+    }
 
-  @Override
-  public Optional<MessagePart> noId(Reading.NoId reading) {
-    return Optional.of(new Value.Pseudonym(Pseudonyms.NONE));
-  }
+    @Override
+    public Optional<MessagePart> version(FieldKind.Version kind) {
+      return Optional.of(versionIn(reading.version()));
+    }
 
-  @Override
-  public Optional<MessagePart> token(Reading.Token reading) {
-    return Optional.ofNullable(tokenFor(reading.text(), reading.vocabulary()));
-  }
+    @Override
+    public Optional<MessagePart> id(FieldKind.Id kind) {
+      var id = reading.id();
+      return Optional.of(new Value.Pseudonym(pseudonyms.get().forId(id)));
+    }
 
-  @Override
-  public Optional<MessagePart> tally(Reading.Tally reading) {
-    return Optional.of(countByToken(reading.texts(), reading.vocabulary()));
-  }
+    @Override
+    public Optional<MessagePart> token(FieldKind.Token kind) {
+      return Optional.ofNullable(tokenFor(reading.token(kind.vocabulary()), kind.vocabulary()));
+    }
 
-  @Override
-  public Optional<MessagePart> versionTally(Reading.VersionTally reading) {
-    return Optional.of(new MessagePart.VersionTally(VersionLists.count(reading.texts())));
-  }
+    @Override
+    public Optional<MessagePart> tally(FieldKind.Tally kind) {
+      return Optional.of(countByToken(reading.tally(kind.vocabulary()), kind.vocabulary()));
+    }
 
-  @Override
-  public Optional<MessagePart> versions(Reading.Versions reading) {
-    return Optional.of(versionByToken(reading));
-  }
+    @Override
+    public Optional<MessagePart> versionTally(FieldKind.VersionTally kind) {
+      return Optional.of(new MessagePart.VersionTally(VersionLists.count(reading.versionTally())));
+    }
 
-  @Override
-  public Optional<MessagePart> members(Reading.Members reading) {
-    var members = stateByPseudonym(reading.members(), reading.vocabulary());
-    // A node knows at least itself, so an empty list of members means that nothing could be read.
-    return members.states().isEmpty() ? Optional.empty() : Optional.of(members);
+    @Override
+    public Optional<MessagePart> versions(FieldKind.Versions kind) {
+      return Optional.of(versionByToken(reading.versions(kind), kind));
+    }
+
+    @Override
+    public Optional<MessagePart> members(FieldKind.Members kind) {
+      var members = stateByPseudonym(reading.members(kind), kind.vocabulary());
+      // A node knows at least itself, so an empty list of members means that nothing could be read.
+      return members.states().isEmpty() ? Optional.empty() : Optional.of(members);
+    }
   }
 
   private static Value.Version versionIn(String text) {
@@ -136,7 +149,7 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
     return token == null ? null : new Value.Token(token);
   }
 
-  private static MessagePart countByToken(Counted texts, Vocabulary vocabulary) {
+  static MessagePart countByToken(Counted texts, Vocabulary vocabulary) {
     Map<String, Long> counts = new TreeMap<>();
     texts
         .byText()
@@ -158,11 +171,11 @@ final class Gate implements Reading.Visitor<Optional<MessagePart>> {
    * version becomes {@code 0.0.0}, since a missing key means "not installed". So does a library in
    * two versions, since one could hide a vulnerability of the other.
    */
-  private static MessagePart versionByToken(Reading.Versions reading) {
+  private static MessagePart versionByToken(List<Reading.Named> items, FieldKind.Versions kind) {
     Map<String, Value.Version> versions = new TreeMap<>();
-    for (var each : reading.versions()) {
-      var token = tokenFor(each.name(), reading.vocabulary());
-      if (token != null && reading.libraries().contains(token.name())) {
+    for (var each : items) {
+      var token = tokenFor(each.name(), kind.vocabulary());
+      if (token != null && kind.packages().containsKey(token.name())) {
         // A library's version may have four numbers, as in Jackson 2.13.4.2: the profile vouches
         // that it is no IP address.
         versions.merge(

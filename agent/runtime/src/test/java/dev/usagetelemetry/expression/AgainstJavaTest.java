@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.expression.Questions.Question;
 import dev.usagetelemetry.model.Field;
+import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.model.Profile;
 import dev.usagetelemetry.reflect.ReadingFailed;
 import java.util.ArrayList;
@@ -100,10 +101,10 @@ class AgainstJavaTest {
     Field field = Profile.fieldsOf(profile.message()).values().iterator().next();
     try {
       var reading = OneServer.readings(profile, question.server()).read(field);
-      if (reading instanceof Reading.Flag flag) {
-        return flag.value();
+      if (reading == null) {
+        return null;
       }
-      return reading == null ? null : (Object) ((Reading.Whole) reading).value();
+      return field.kind() instanceof FieldKind.Flag ? reading.flag() : (Object) reading.whole();
     } catch (ReadingFailed leftOut) {
       return null;
     }

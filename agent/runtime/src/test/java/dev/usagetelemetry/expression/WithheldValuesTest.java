@@ -8,11 +8,15 @@ import dev.usagetelemetry.capture.CapturedObjects;
 import dev.usagetelemetry.count.Counts;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.Profile;
+import dev.usagetelemetry.report.Gates;
+import dev.usagetelemetry.report.MessagePart;
+import dev.usagetelemetry.report.Value;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -97,8 +101,8 @@ class WithheldValuesTest {
   @ValueSource(strings = {"tag", "isOld", "size", "node"})
   void a_field_that_needs_a_withheld_value_fails_even_after_a_version_has_done_without(String key) {
     var readings = readings();
-    readings.read(field("version"));
-    assertThatThrownBy(() -> readings.read(field(key))).hasMessageContaining("has changed");
+    Gates.read(readings, field("version"));
+    assertThatThrownBy(() -> Gates.read(readings, field(key))).hasMessageContaining("has changed");
   }
 
   @ParameterizedTest
@@ -119,15 +123,12 @@ class WithheldValuesTest {
 
   @Test
   void a_version_still_comes_from_its_other_sources() {
-    assertThat(readings().read(field("version"))).isEqualTo(new Reading.Version("1.0.0"));
-    assertThat(readings().read(field("oldest"))).isEqualTo(new Reading.Version("1.0.0"));
-    assertThat(readings().read(field("plugins")))
-        .isInstanceOfSatisfying(
-            Reading.Versions.class,
-            plugins ->
-                assertThat(plugins.versions())
-                    .containsExactly(
-                        new Reading.Named("Mail", ""), new Reading.Named("Ldap", "1.0.0")));
+    assertThat(Gates.read(readings(), field("version"))).contains(new Value.Version("1.0.0"));
+    assertThat(Gates.read(readings(), field("oldest"))).contains(new Value.Version("1.0.0"));
+    assertThat(Gates.read(readings(), field("plugins")))
+        .contains(
+            new MessagePart.Versions(
+                Map.of("Mail", new Value.Version("0.0.0"), "Ldap", new Value.Version("1.0.0"))));
   }
 
   @ParameterizedTest
@@ -141,7 +142,8 @@ class WithheldValuesTest {
           ["built", "'1.1.0'"]         | 1.1.0
           """)
   void a_release_stands_in_only_for_a_missing_version(String source, String expected) {
-    assertThat(readings().read(backedByRelease(source))).isEqualTo(new Reading.Version(expected));
+    assertThat(Gates.read(readings(), backedByRelease(source)))
+        .contains(new Value.Version(expected));
   }
 
   @ParameterizedTest

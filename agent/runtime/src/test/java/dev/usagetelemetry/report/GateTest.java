@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usagetelemetry.count.Counted;
 import dev.usagetelemetry.expression.OneServer;
-import dev.usagetelemetry.expression.Reading;
 import dev.usagetelemetry.model.Field;
 import dev.usagetelemetry.model.FieldKind;
 import dev.usagetelemetry.reflect.ReadingFailed;
@@ -125,11 +124,9 @@ class GateTest {
     var field = (Field) Objects.requireNonNull(profile.message().get("field"));
     var calls = new Counted(Map.of("Up", 1L, "Down", 2L), 4);
 
-    var part =
-        new Gate(OneServer.readings(profile, SERVER), () -> pseudonyms)
-            .tally(new Reading.Tally(calls, ((FieldKind.Tally) field.kind()).vocabulary()));
+    var part = Gate.countByToken(calls, ((FieldKind.Tally) field.kind()).vocabulary());
 
-    assertThat(part).contains(new MessagePart.Tally(Map.of("Up", 1L, "Other", 6L)));
+    assertThat(part).isEqualTo(new MessagePart.Tally(Map.of("Up", 1L, "Other", 6L)));
   }
 
   private static final Map<String, Object> SERVER =
