@@ -4,7 +4,7 @@
 
   <groupId>dev.usagetelemetry</groupId>
   <artifactId>usage-telemetry</artifactId>
-  <version>1.7.0</version>
+  <version>1.8.0</version>
   <packaging>pom</packaging>
   <name>Usage Telemetry Agent</name>
   <description>Honest usage telemetry for any JVM server, from one jar and with no change to the server.</description>
@@ -29,7 +29,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time in every archive entry, so that two builds of one commit are the same
          bytes. -->
-    <project.build.outputTimestamp>2027-01-05T06:18:22Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T20:40:00Z</project.build.outputTimestamp>
 
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <jackson.version>3.3.1</jackson.version>
