@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -93,10 +92,7 @@ public final class CheckCommand extends Command {
     if (json) {
       print(findings, check, versions);
     } else {
-      var places = places(named);
-      for (var finding : findings) {
-        out().println(places.apply(finding) + line(finding));
-      }
+      findings.forEach(finding -> out().println(place(finding, named) + line(finding)));
       out().println(summary(count(findings), check, versions));
     }
     return count(findings) == 0 ? SUCCESS : FAILURE;
@@ -120,16 +116,9 @@ public final class CheckCommand extends Command {
     return findings.stream().filter(finding -> finding.severity() != Finding.Severity.NOTE).count();
   }
 
-  /**
-   * Returns a function that gives a finding's prefix {@code FILE:LINE: } for editors, or an empty
-   * prefix for a built-in profile.
-   */
-  private Function<Finding, String> places(NamedProfile named) {
-    if (named.isBuiltIn()) {
-      return finding -> "";
-    }
-    var lines = named.written();
-    return finding -> profile + ":" + lines.lineOf(finding.where()) + ": ";
+  /** Returns a finding's prefix {@code FILE:LINE: } for editors; empty for a built-in profile. */
+  private String place(Finding finding, NamedProfile named) {
+    return named.isBuiltIn() ? "" : profile + ":" + named.written().lineOf(finding.where()) + ": ";
   }
 
   private String line(Finding finding) {

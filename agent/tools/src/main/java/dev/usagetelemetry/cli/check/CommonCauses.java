@@ -4,6 +4,7 @@ import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.model.Expr;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,20 +29,10 @@ final class CommonCauses {
    */
   private final Set<String> optional = new HashSet<>();
 
-  private static final class Cause {
-    private final String name;
-    private final String where;
-    private final String what;
-    private final boolean isError;
-    private int fields;
+  /** The number of fields that depend on each cause, with the same keys. */
+  private final Map<Missing, Integer> fieldCounts = new HashMap<>();
 
-    Cause(String name, String where, String what, boolean isError) {
-      this.name = name;
-      this.where = where;
-      this.what = what;
-      this.isError = isError;
-    }
-  }
+  private record Cause(String name, String where, String what, boolean isError) {}
 
   void addLet(String name, Missing missing) {
     causes.putIfAbsent(
@@ -81,11 +72,10 @@ final class CommonCauses {
    * recorded as missing. If so, adds one to that cause's count of affected fields.
    */
   boolean explain(Missing missing) {
-    var cause = causes.get(missing);
-    if (cause != null) {
-      cause.fields++;
+    if (isKnown(missing)) {
+      fieldCounts.merge(missing, 1, Integer::sum);
     }
-    return cause != null;
+    return isKnown(missing);
   }
 
   boolean isKnown(Missing missing) {
@@ -99,13 +89,12 @@ final class CommonCauses {
    */
   List<Finding> findings() {
     var findings = new ArrayList<Finding>();
-    for (var cause : causes.values()) {
-      var what = cause.fields == 0 ? cause.what : cause.what + "; " + dependents(cause.fields);
-      findings.add(
-          Finding.of(
-              cause.isError || cause.fields > 0 || !optional.contains(cause.name),
-              cause.where,
-              what));
+    for (var entry : causes.entrySet()) {
+      var cause = entry.getValue();
+      int fields = fieldCounts.getOrDefault(entry.getKey(), 0);
+      var what = fields == 0 ? cause.what : cause.what + "; " + dependents(fields);
+      var isMistake = cause.isError || fields > 0 || !optional.contains(cause.name);
+      findings.add(Finding.of(isMistake, cause.where, what));
     }
     return findings;
   }

@@ -9,13 +9,11 @@ import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Resolves one expression of a profile in all versions of the server, and reports the problems in
@@ -25,14 +23,12 @@ final class ExpressionCheck {
   private final Profile profile;
   private final Versions versions;
   private final CommonCauses causes;
-  private final OperandCheck operands;
   private int partlyFollowed;
 
   ExpressionCheck(Profile profile, Versions versions, CommonCauses causes) {
     this.profile = profile;
     this.versions = versions;
     this.causes = causes;
-    this.operands = new OperandCheck(causes);
   }
 
   int partlyFollowed() {
@@ -57,28 +53,25 @@ final class ExpressionCheck {
               }
               resolver.beginNotes();
             });
-    var findings = new ArrayList<>(operands.findings(where, withValue));
+    var findings = new ArrayList<>(OperandCheck.findings(where, withValue, causes));
     var compared = new ComparisonCheck();
     all.forEach(each -> compared.addAll(each.comparisons));
-    compared
-        .mistakes()
-        .forEach(what -> findings.add(Finding.of(!withValue.isEmpty(), where, what)));
-    noted(all, each -> each.refused)
-        .distinct()
-        .forEach(what -> findings.add(Finding.error(where, "a profile can only read: " + what)));
-    noted(all, each -> each.sideEffects)
-        .distinct()
-        .forEach(
-            what ->
-                findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what)));
-    noted(all, each -> each.ofSubclasses)
-        .distinct()
-        .forEach(what -> findings.add(Finding.note(where, what + ", but a subclass may have it")));
-    // Collect the members that are tested with "exists" and are missing, once for each version of
-    // the server that lacks them.
-    var never = noted(all, each -> each.testedWithExists).toList();
-    never.stream()
-        .filter(each -> Collections.frequency(never, each) == versions.size())
+    for (var mistake : compared.mistakes().entrySet()) {
+      var what = "compares with a value that never occurs: " + mistake.getKey();
+      findings.add(Finding.of(!withValue.isEmpty(), where, what + ": " + mistake.getValue()));
+    }
+    for (var what : noted(all, each -> each.refused)) {
+      findings.add(Finding.error(where, "a profile can only read: " + what));
+    }
+    for (var what : noted(all, each -> each.sideEffects)) {
+      findings.add(Finding.of(!isSlow(where), where, "does more than read: " + what));
+    }
+    for (var what : noted(all, each -> each.ofSubclasses)) {
+      findings.add(Finding.note(where, what + ", but a subclass may have it"));
+    }
+    // Find a member that is tested with "exists", and that each version of the server lacks.
+    noted(all, each -> each.testedWithExists).stream()
+        .filter(each -> all.stream().allMatch(notes -> notes.testedWithExists.contains(each)))
         .filter(each -> !causes.isKnown(each))
         .findFirst()
         .ifPresent(
@@ -86,7 +79,7 @@ final class ExpressionCheck {
                 findings.add(
                     Finding.note(
                         where, "exists in no version, so it is always false: " + each.why())));
-    var untyped = noted(all, each -> each.untyped).distinct().toList();
+    var untyped = noted(all, each -> each.untyped);
     if (!untyped.isEmpty()) {
       partlyFollowed++;
       findings.add(
@@ -119,8 +112,8 @@ final class ExpressionCheck {
         .anyMatch(key -> (where + ".").startsWith("message." + key + "."));
   }
 
-  private static <T> Stream<T> noted(
+  private static <T> List<T> noted(
       List<ResolutionNotes> notes, Function<ResolutionNotes, Set<T>> which) {
-    return notes.stream().flatMap(each -> which.apply(each).stream());
+    return notes.stream().flatMap(each -> which.apply(each).stream()).distinct().toList();
   }
 }

@@ -17,18 +17,15 @@ final class OperandCheck {
   static final String ALTERNATIVES =
       "; if only other versions have it, give the field or a let an array of alternatives, or test it with \"exists\"";
 
-  private final CommonCauses causes;
-
-  OperandCheck(CommonCauses causes) {
-    this.causes = causes;
-  }
+  private OperandCheck() {}
 
   /**
    * Reports operands that the agent would silently skip, such as an unresolved side of {@code or}.
    * One that no server version has is an error. A version that skips all that another skips, and
    * more, is reported as a difference.
    */
-  List<Finding> findings(String where, Map<String, ResolutionNotes> byVersion) {
+  static List<Finding> findings(
+      String where, Map<String, ResolutionNotes> byVersion, CommonCauses causes) {
     var findings = new ArrayList<Finding>();
     var skipped = new LinkedHashMap<String, Map<String, Missing>>();
     byVersion.forEach((version, notes) -> skipped.put(version, notes.skippedOperands()));

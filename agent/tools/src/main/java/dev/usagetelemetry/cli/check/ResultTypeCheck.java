@@ -25,11 +25,11 @@ final class ResultTypeCheck {
     this.versions = versions;
   }
 
-  List<Finding> value(String where, FieldKind kind, Expr expression) {
+  List<Finding> values(String where, FieldKind kind, List<Expr> expressions) {
     return check(
         where,
         kind.key(),
-        List.of(expression),
+        expressions,
         kind.canRevealText() ? TypeResolver::resolveAmount : TypeResolver::resolve,
         (resolver, type) -> resolver.values().fits(kind, type));
   }

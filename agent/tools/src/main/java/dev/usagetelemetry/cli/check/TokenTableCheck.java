@@ -2,14 +2,14 @@ package dev.usagetelemetry.cli.check;
 
 import dev.usagetelemetry.cli.classfile.ResolvedType;
 import dev.usagetelemetry.cli.classfile.ResolvedType.Types;
+import dev.usagetelemetry.cli.resolve.ComparisonCheck;
 import dev.usagetelemetry.cli.resolve.Finding;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Field.Vocabulary;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -30,7 +30,7 @@ final class TokenTableCheck {
       List<Expr> alternatives,
       BiFunction<TypeResolver, Expr, ResolvedType> values,
       Versions versions) {
-    var whyNever = new LinkedHashMap<String, Optional<String>>();
+    var compared = new ComparisonCheck();
     var knowsAllAlternatives = true;
     for (var alternative : alternatives) {
       var resolves = false;
@@ -38,29 +38,23 @@ final class TokenTableCheck {
         if (values.apply(resolver, alternative) instanceof Types types) {
           resolves = true;
           for (var text : table.tokens().keySet()) {
-            whyNever.merge(
-                text, resolver.whyNever(types, text), (one, other) -> one.isEmpty() ? one : other);
+            compared.add(text, resolver.whyNever(types, text));
           }
         }
       }
       knowsAllAlternatives &= resolves;
     }
-    var reachable =
-        whyNever.keySet().stream()
-            .filter(text -> whyNever.getOrDefault(text, Optional.empty()).isEmpty())
-            .map(table.tokens()::get)
-            .toList();
+    var whyNever = compared.mistakes();
+    var reachable = new HashMap<>(table.tokens());
+    reachable.keySet().removeAll(whyNever.keySet());
     var findings = new ArrayList<Finding>();
     for (var text : whyNever.entrySet()) {
       // A table key that never occurs is only a note if a possible key maps to the same word, or if
       // one of the field's expressions resolves in none of the given server versions.
       var isMistake =
-          knowsAllAlternatives && !reachable.contains(table.tokens().get(text.getKey()));
-      text.getValue()
-          .ifPresent(
-              why ->
-                  findings.add(
-                      Finding.of(isMistake, where, "lists a value that never occurs: " + why)));
+          knowsAllAlternatives && !reachable.containsValue(table.tokens().get(text.getKey()));
+      findings.add(
+          Finding.of(isMistake, where, "lists a value that never occurs: " + text.getValue()));
     }
     return findings;
   }

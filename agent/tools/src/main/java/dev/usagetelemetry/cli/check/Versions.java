@@ -6,7 +6,6 @@ import dev.usagetelemetry.cli.classfile.ResolvedType.Missing;
 import dev.usagetelemetry.cli.resolve.TypeResolver;
 import dev.usagetelemetry.model.Expr;
 import dev.usagetelemetry.model.Profile;
-import dev.usagetelemetry.profile.ExprText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -14,7 +13,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -22,18 +20,12 @@ import java.util.function.Predicate;
  */
 final class Versions {
 
-  private final Map<String, TypeResolver> byName;
+  private final Map<String, TypeResolver> byName = new LinkedHashMap<>();
   private final List<ClassFiles> classes;
 
-  private Versions(Map<String, TypeResolver> byName, List<ClassFiles> classes) {
-    this.classes = classes;
-    this.byName = byName;
-  }
-
-  static Versions of(Profile profile, Map<String, ClassFiles> classes) {
-    var byName = new LinkedHashMap<String, TypeResolver>();
+  Versions(Profile profile, Map<String, ClassFiles> classes) {
+    this.classes = List.copyOf(classes.values());
     classes.forEach((version, files) -> byName.put(version, new TypeResolver(profile, files)));
-    return new Versions(byName, List.copyOf(classes.values()));
   }
 
   /**
@@ -79,23 +71,14 @@ final class Versions {
         .toList();
   }
 
-  List<String> without(Expr expr) {
-    return matching(resolver -> resolver.resolve(expr) instanceof Missing);
-  }
-
-  /**
-   * Returns why an expression does not resolve in the server's first version, or the expression's
-   * own text if it does.
-   */
-  String why(Expr expr) {
-    return why(all().iterator().next(), expr);
-  }
-
-  String why(String version, Expr expr) {
-    return why(Objects.requireNonNull(byName.get(version)), expr);
-  }
-
-  private static String why(TypeResolver resolver, Expr expr) {
-    return resolver.resolve(expr) instanceof Missing missing ? missing.why() : ExprText.of(expr);
+  /** Returns why an expression does not resolve, by the name of each version where it does not. */
+  Map<String, String> without(Expr expr) {
+    var reasons = new LinkedHashMap<String, String>();
+    for (var version : byName.entrySet()) {
+      if (version.getValue().resolve(expr) instanceof Missing missing) {
+        reasons.put(version.getKey(), missing.why());
+      }
+    }
+    return reasons;
   }
 }

@@ -1,8 +1,6 @@
 package dev.usagetelemetry.cli.resolve;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +16,7 @@ public final class ComparisonCheck {
    */
   private final Map<String, Optional<String>> whyNever = new LinkedHashMap<>();
 
-  void add(String text, @Nullable String why) {
+  public void add(String text, @Nullable String why) {
     merge(text, Optional.ofNullable(why));
   }
 
@@ -30,13 +28,10 @@ public final class ComparisonCheck {
     whyNever.merge(text, why, (one, other) -> one.isEmpty() ? one : other);
   }
 
-  public List<String> mistakes() {
-    var mistakes = new ArrayList<String>();
-    whyNever.forEach(
-        (text, never) ->
-            never.ifPresent(
-                why ->
-                    mistakes.add("compares with a value that never occurs: " + text + ": " + why)));
+  /** Returns the reason for each comparison that can be true in no version, by its text. */
+  public Map<String, String> mistakes() {
+    var mistakes = new LinkedHashMap<String, String>();
+    whyNever.forEach((text, never) -> never.ifPresent(why -> mistakes.put(text, why)));
     return mistakes;
   }
 }

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,11 +86,11 @@ public final class TypeResolver implements Expr.Visitor<ResolvedType, ResolvedTy
   }
 
   /**
-   * Returns why no value of these types can equal a text, as for a misspelled enum constant; empty
+   * Returns why no value of these types can equal a text, as for a misspelled enum constant; null
    * if one may.
    */
-  public Optional<String> whyNever(Types types, String text) {
-    return Optional.ofNullable(new ListedValues(classes).whyNever(types.types(), text));
+  public @Nullable String whyNever(Types types, String text) {
+    return new ListedValues(classes).whyNever(types.types(), text);
   }
 
   /** Returns new, empty notes, in which this resolver collects problems until the next call. */
