@@ -59,7 +59,7 @@ public final class ClassFiles {
   }
 
   public static ClassFiles in(List<Path> places) throws IOException {
-    return new ClassFiles(ClassPath.of(places));
+    return new ClassFiles(new ClassPath(places));
   }
 
   public ClassPath path() {

@@ -44,18 +44,14 @@ public final class ClassPath {
   private final FileContents properties = new FileContents(MAX_HEAP_BYTES);
   private final Map<String, Jar> jarsByClass = new HashMap<>();
 
-  private ClassPath() {}
-
   /**
    * Reads the class files, properties files and manifests from these jars and folders, including
    * jars at any depth in a folder.
    */
-  static ClassPath of(List<Path> places) throws IOException {
-    var path = new ClassPath();
+  ClassPath(List<Path> places) throws IOException {
     for (var place : places) {
-      path.add(place);
+      add(place);
     }
-    return path;
   }
 
   /**

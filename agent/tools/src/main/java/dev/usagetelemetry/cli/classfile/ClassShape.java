@@ -72,6 +72,16 @@ public record ClassShape(
     return annotations.stream().anyMatch(annotation -> annotation.matches(pattern));
   }
 
+  /** Returns the methods with this name and number of parameters that the class declares. */
+  public Stream<Method> overloads(String methodName, int parameterCount) {
+    return methods.stream()
+        .filter(each -> each.name().equals(methodName) && each.parameterCount() == parameterCount);
+  }
+
+  boolean declares(String methodName, int parameterCount) {
+    return overloads(methodName, parameterCount).findAny().isPresent();
+  }
+
   /** Reads only the superclass and the direct interfaces, which is much faster than all members. */
   static List<String> supersIn(byte[] classFile) {
     var header = new ClassReader(classFile);

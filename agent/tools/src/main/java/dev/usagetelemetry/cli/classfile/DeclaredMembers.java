@@ -146,7 +146,7 @@ public final class DeclaredMembers {
     }
     var ofTheJdk = false;
     for (var shape : classes.withSupers(of.name())) {
-      if (classes.isJdk(shape.name()) && declares(shape, name, arguments)) {
+      if (classes.isJdk(shape.name()) && shape.declares(name, arguments)) {
         if (JdkReaders.isReader(shape.name(), name, arguments)) {
           return false;
         }
@@ -164,13 +164,8 @@ public final class DeclaredMembers {
         .anyMatch(
             shape ->
                 step instanceof Expr.Call call
-                    ? declares(shape, call.method(), call.arguments().size())
+                    ? shape.declares(call.method(), call.arguments().size())
                     : shape.fields().containsKey(((Expr.Field) step).name()));
-  }
-
-  private static boolean declares(ClassShape shape, String name, int arguments) {
-    return shape.methods().stream()
-        .anyMatch(method -> method.name().equals(name) && method.parameterCount() == arguments);
   }
 
   /**
@@ -218,11 +213,8 @@ public final class DeclaredMembers {
     return anywhere(
         of.each(),
         shape ->
-            shape.methods().stream()
-                .filter(
-                    each ->
-                        each.name().equals(call.method())
-                            && each.parameterCount() == call.arguments().size())
+            shape
+                .overloads(call.method(), call.arguments().size())
                 .map(
                     each ->
                         Signature.ofMethod(each.signature(), variables(shape, of.each()))
@@ -294,10 +286,8 @@ public final class DeclaredMembers {
   private Set<JavaType> resultsOf(
       ClassShape shape, JavaType of, String name, List<Argument> arguments, boolean isStatic) {
     var results = new LinkedHashSet<JavaType>();
-    for (var method : shape.methods()) {
-      if (method.name().equals(name)
-          && method.isStatic() == isStatic
-          && method.parameterCount() == arguments.size()) {
+    for (var method : shape.overloads(name, arguments.size()).toList()) {
+      if (method.isStatic() == isStatic) {
         var variables = variables(shape, of);
         variables.putAll(
             Signature.variables(

@@ -1,11 +1,10 @@
 package dev.usagetelemetry.cli.classfile;
 
-import dev.usagetelemetry.cli.OwnJar;
+import dev.usagetelemetry.cli.Documents;
 import dev.usagetelemetry.cli.classfile.BodyEffect.Caller;
 import dev.usagetelemetry.profile.MethodNames;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,9 +28,7 @@ public final class MethodEffect {
    * Each server's {@code getters.txt} says why they are harmless.
    */
   private static final Set<String> ACCEPTED_GETTERS =
-      Objects.requireNonNull(OwnJar.text("/documents/getters.txt"))
-          .lines()
-          .collect(Collectors.toUnmodifiableSet());
+      Documents.read("getters.txt").lines().collect(Collectors.toUnmodifiableSet());
 
   private final ClassFiles classes;
 
@@ -76,9 +73,8 @@ public final class MethodEffect {
   }
 
   private Stream<String> descriptors(String className, String method, int arguments) {
-    return classes
-        .methods(className)
-        .filter(each -> each.name().equals(method) && each.parameterCount() == arguments)
+    return classes.withSupers(className).stream()
+        .flatMap(shape -> shape.overloads(method, arguments))
         .map(ClassShape.Method::descriptor)
         .distinct();
   }

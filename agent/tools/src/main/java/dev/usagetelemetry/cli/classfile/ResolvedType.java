@@ -17,7 +17,9 @@ public sealed interface ResolvedType {
    */
   default ResolvedType or(ResolvedType other) {
     if (this instanceof Types types && other instanceof Types more) {
-      return types.and(more);
+      var all = new LinkedHashSet<>(types.types());
+      all.addAll(more.types());
+      return new Types(all);
     }
     return other instanceof Types || this instanceof Missing ? other : this;
   }
@@ -63,12 +65,6 @@ public sealed interface ResolvedType {
      */
     public Types oneForEach(JavaType result) {
       return of(types.stream().anyMatch(JavaType::isMany) ? JavaType.many(result) : result);
-    }
-
-    Types and(Types others) {
-      var all = new LinkedHashSet<>(types);
-      all.addAll(others.types);
-      return new Types(all);
     }
   }
 

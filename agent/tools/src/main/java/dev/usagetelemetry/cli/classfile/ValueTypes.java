@@ -155,9 +155,7 @@ public final class ValueTypes {
   }
 
   private static boolean declaresToString(ClassShape shape) {
-    return !shape.name().equals("java.lang.Object")
-        && shape.methods().stream()
-            .anyMatch(method -> method.name().equals("toString") && method.parameterCount() == 0);
+    return !shape.name().equals("java.lang.Object") && shape.declares("toString", 0);
   }
 
   public static boolean isNumber(JavaType type) {
