@@ -5,21 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-final class JarSigner {
-
-  private final Path keystore;
-  private final String alias;
-  private final String passwordVariable;
-
-  JarSigner(Path keystore, String alias, String passwordVariable) {
-    this.keystore = keystore;
-    this.alias = alias;
-    this.passwordVariable = passwordVariable;
-  }
-
-  String alias() {
-    return alias;
-  }
+record JarSigner(Path keystore, String alias, String passwordVariable) {
 
   /**
    * Signs a jar in place.

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * The HTTP server of the command {@code receive}. It listens on the loopback address only, because
  * it is meant for trials and is not hardened for a network.
  */
-final class MessageReceiver implements AutoCloseable {
+record MessageReceiver(HttpServer server, ExecutorService workers) implements AutoCloseable {
 
   /**
    * The most requests that are handled at once. Each has its own thread, so a slow sender does not
@@ -23,14 +23,6 @@ final class MessageReceiver implements AutoCloseable {
   private static final int MAX_WORKERS = 256;
 
   private static final String REQUEST_TIMEOUT_SECONDS = "20";
-
-  private final HttpServer server;
-  private final ExecutorService workers;
-
-  MessageReceiver(HttpServer server, ExecutorService workers) {
-    this.server = server;
-    this.workers = workers;
-  }
 
   static MessageReceiver start(int port, MessageSink sink) throws IOException {
     // The JDK reads this property only for the first HTTP server of a JVM, which this one is.

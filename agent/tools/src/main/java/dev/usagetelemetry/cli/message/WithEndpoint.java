@@ -11,15 +11,7 @@ import org.jspecify.annotations.Nullable;
  * --endpoint}. That counts as the operator's endpoint, so the credentials in a vendor's jar are not
  * sent to it.
  */
-final class WithEndpoint implements ProcessValues {
-
-  private final ProcessValues process;
-  private final Endpoint endpoint;
-
-  WithEndpoint(ProcessValues process, Endpoint endpoint) {
-    this.process = process;
-    this.endpoint = endpoint;
-  }
+record WithEndpoint(ProcessValues process, Endpoint endpoint) implements ProcessValues {
 
   @Override
   public @Nullable String property(String name) {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * {@code status}. If possible, it is in that JVM's {@code /tmp}, which may be private to a service
  * or a container, and belongs to that JVM's user, so that root can query any JVM.
  */
-final class AnswerInbox implements AutoCloseable {
+record AnswerInbox(Path localPath, Path remotePath) implements AutoCloseable {
 
   /**
    * The start of the file's name. {@code createTempFile} makes the file accessible to its owner
@@ -21,18 +21,6 @@ final class AnswerInbox implements AutoCloseable {
   private static final String PREFIX = "usage-telemetry-answer";
 
   private static final int MAX_ANSWER_BYTES = 8 * 1024 * 1024;
-
-  private final Path localPath;
-  private final Path remotePath;
-
-  AnswerInbox(Path localPath, Path remotePath) {
-    this.localPath = localPath;
-    this.remotePath = remotePath;
-  }
-
-  Path remotePath() {
-    return remotePath;
-  }
 
   static AnswerInbox of(String pid) throws IOException {
     var serverTmp = Path.of("/proc", pid, "root", "tmp");
