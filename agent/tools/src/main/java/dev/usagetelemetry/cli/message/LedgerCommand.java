@@ -6,10 +6,10 @@ import dev.usagetelemetry.cli.message.LedgerReader.Findings;
 import dev.usagetelemetry.file.UnusableFile;
 import dev.usagetelemetry.ledger.LedgerFiles;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.settings.BadSetting;
 import dev.usagetelemetry.settings.ProcessValues;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -82,7 +82,7 @@ public final class LedgerCommand extends Command {
   private String problemOfSent = "";
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws BadSetting, IOException {
     if (last != null) {
       last = last.strip().toLowerCase(Locale.ROOT);
       if (!last.matches("[0-9a-f]{64}")) {
@@ -102,8 +102,6 @@ public final class LedgerCommand extends Command {
       };
     } catch (UnusableFile unusable) {
       throw new Failed("the ledger " + file + " " + unusable.problem(), unusable);
-    } catch (UncheckedIOException wrapped) {
-      throw wrapped.getCause();
     }
   }
 
@@ -211,7 +209,7 @@ public final class LedgerCommand extends Command {
     return finish(findings);
   }
 
-  private int send(LedgerFiles files) throws IOException {
+  private int send(LedgerFiles files) throws BadSetting, IOException {
     var findings = check(files);
     if (!findings.problem().isEmpty()) {
       throw new Failed("the ledger " + findings.verdict());
@@ -221,9 +219,7 @@ public final class LedgerCommand extends Command {
       Consumer<List<LedgerMessage>> sender = batch -> sending.send(batch, attempts);
       LedgerReader.read(files, last, sender, sender);
     }
-    sending.reportPause();
-    out().printf("%s sent, %s could not be sent%n", sending.sent(), sending.failed());
-    return sending.failed() == 0 && sending.isComplete() ? SUCCESS : FAILURE;
+    return sending.report(out()) ? SUCCESS : FAILURE;
   }
 
   private Endpoint endpoint() {

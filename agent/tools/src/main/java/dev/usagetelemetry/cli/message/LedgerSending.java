@@ -48,16 +48,12 @@ final class LedgerSending {
   private Outcome.@Nullable Failed pause;
 
   LedgerSending(LedgerFiles ledger, Endpoint endpoint, ProcessValues process, PrintWriter err)
-      throws IOException {
+      throws BadSetting, IOException {
     this.ledger = ledger.file();
     this.err = err;
     this.transmission = new Transmission(process::variable, SwallowedErrors.discarding());
     var withEndpoint = new WithEndpoint(process, endpoint);
-    try {
-      this.settings = Settings.read(null, withEndpoint, Brand.read());
-    } catch (BadSetting bad) {
-      throw new Command.Failed(String.valueOf(bad.getMessage()), bad);
-    }
+    this.settings = Settings.read(null, withEndpoint, Brand.read());
     var known = Profiles.builtInHeaders();
     this.consentState = new ConsentState(settings, withEndpoint, List.of(), () -> known);
   }
@@ -90,8 +86,13 @@ final class LedgerSending {
     Progress.done();
   }
 
-  /** Says how to go on, if sending has stopped early. */
-  void reportPause() {
+  /**
+   * Prints how many messages were sent, and how to go on if sending has stopped early.
+   *
+   * @return false if a message has failed or sending has stopped early, as when the endpoint was
+   *     unreachable or asked for a pause
+   */
+  boolean report(PrintWriter out) {
     if (pause != null) {
       err.printf(
           "%s. Run this command again %s: it goes on with the other %s messages.%n",
@@ -103,6 +104,8 @@ final class LedgerSending {
               : "later",
           postponed);
     }
+    out.printf("%s sent, %s could not be sent%n", sent, failed);
+    return failed == 0 && pause == null;
   }
 
   private static String minutes(long seconds) {
@@ -158,21 +161,5 @@ final class LedgerSending {
   private void failed(LedgerMessage kept, String why) {
     failed++;
     err.println(kept.id() + ": " + why);
-  }
-
-  int sent() {
-    return sent;
-  }
-
-  int failed() {
-    return failed;
-  }
-
-  /**
-   * Returns false if sending has stopped early, as when the endpoint was unreachable or asked for a
-   * pause.
-   */
-  boolean isComplete() {
-    return pause == null;
   }
 }
