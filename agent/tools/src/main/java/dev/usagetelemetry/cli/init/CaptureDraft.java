@@ -55,14 +55,17 @@ final class CaptureDraft {
    */
   String start() {
     var text = new StringBuilder();
-    var keys = new StringBuilder(start.isReturned() ? "\"take\": \"return\", " : "");
+    var keys = new StringBuilder(start.isReturned() ? ", \"take\": \"return\"" : "");
     if (start.isConstruction()) {
       return "// no method starts it: is the server up once its constructor returns?\n"
-          + started("construction of " + start.server().name() + "(..)", keys);
+          + of(
+              "server",
+              List.of("construction of " + start.server().name() + "(..)"),
+              keys + STARTED);
     }
     var method = start.starts().get(0).method();
     if (returnsFuture(method)) {
-      keys.insert(0, "\"if\": \"return completes\", ");
+      keys.insert(0, ", \"if\": \"return completes\"");
     } else if (needsInstances(method)) {
       text.append(
           """
@@ -70,7 +73,7 @@ final class CaptureDraft {
           "instances": { "on": "construction of %s(..)", "keep": "all" },
           """
               .formatted(starter.server().name()));
-      keys.insert(0, "\"if\": \"this = instances\", ");
+      keys.insert(0, ", \"if\": \"this = instances\"");
     }
     return text + startAt(method, keys);
   }
@@ -99,11 +102,7 @@ final class CaptureDraft {
     if (places.size() > 1) {
       comment += "// likely; or " + String.join(", ", places.subList(1, places.size())) + "\n";
     }
-    return comment + started(point + places.get(0), keys);
-  }
-
-  private static String started(String on, CharSequence keys) {
-    return "\"server\": { \"on\": \"%s\", %s\"means\": \"started\" }".formatted(on, keys);
+    return comment + of("server", List.of(point + places.get(0)), keys + STARTED);
   }
 
   private Optional<String> stop() {
