@@ -31,6 +31,8 @@ class CdiBeansIT {
         "optOut": { "if": "%s", "setting": "statistics" },
         "message": { "options": {
           "count": { "count": "instances", "about": "Settings" },
+          "tls": { "flag": "shop.features.has('TLS')", "about": "TLS" },
+          "mailer": { "flag": "shop.mailer exists and shop.mailer is planted.CdiShop$Mailer", "about": "Mail" },
           "statistics": { "flag": "shop.options.isStatistics()", "about": "Statistics" } } } }
       """;
 
@@ -42,19 +44,29 @@ class CdiBeansIT {
     "weld,         first,   not options.statistics",
     "weld,         latest,  options exists and not options.isStatistics()",
     "weld,         latest,  not shop.options.statistics",
+    "old weld,     latest,  not shop.options.statistics",
     "openwebbeans, latest,  not shop.options.isStatistics()"
   })
   void the_switch_is_read_in_the_bean_once_the_host_has_created_it(
       String container, String keep, String condition) throws IOException {
     var jars =
-        container.equals("weld")
-            ? Artifacts.classPath("weld", "org.jboss.weld.se:weld-se-core:5.1.2.Final")
-            : Artifacts.classPath(
-                "openwebbeans",
-                "org.apache.openwebbeans:openwebbeans-se:4.0.3",
-                "jakarta.enterprise:jakarta.enterprise.cdi-api:4.0.1");
+        switch (container) {
+          case "weld" -> Artifacts.classPath("weld", "org.jboss.weld.se:weld-se-core:5.1.2.Final");
+          case "old weld" ->
+              Artifacts.classPath("weld-3", "org.jboss.weld.se:weld-se-core:3.0.1.Final");
+          default ->
+              Artifacts.classPath(
+                  "openwebbeans",
+                  "org.apache.openwebbeans:openwebbeans-se:4.0.3",
+                  "jakarta.enterprise:jakarta.enterprise.cdi-api:4.0.1");
+        };
+    var text = Files.readString(Built.source("shop/CdiShop.java"));
+    var source =
+        Files.writeString(
+            directory.resolve("CdiShop.java"),
+            container.equals("old weld") ? text.replace("jakarta.", "javax.") : text);
     var classes =
-        ClientSources.compile(Built.jdk(), jars, "shop/CdiShop.java", directory.resolve("classes"));
+        ClientSources.compile(Built.jdk(), jars, source.toString(), directory.resolve("classes"));
     var profile =
         Files.writeString(directory.resolve("shop.json"), PROFILE.formatted(keep, condition));
     try (var receiver = new Receiver();
@@ -62,6 +74,7 @@ class CdiBeansIT {
             new JavaCommand(directory)
                 // As in an application server, a proxy then runs the constructor of its bean.
                 .option("-Dorg.jboss.weld.construction.relaxed=false")
+                .option("--add-opens=java.base/java.lang=ALL-UNNAMED") // for the old Weld
                 .agent(
                     "profiles=%s,first-report=1s,interval=1s,endpoint=%s"
                         .formatted(profile, receiver.url()))
@@ -74,8 +87,8 @@ class CdiBeansIT {
       assertThat(receiver.bodies()).isEmpty();
 
       shop.say("true");
-      receiver.awaitNext("{options: {count: 1, statistics: true}}");
-      assertThat(shop.console()).contains("Created by main");
+      receiver.awaitNext("{options: {count: 1, tls: true, mailer: true, statistics: true}}");
+      assertThat(shop.console()).contains("Created by main").doesNotContain("mailer was created");
 
       shop.say("false");
       shop.awaitOnConsole("not sent, since you have opted out");

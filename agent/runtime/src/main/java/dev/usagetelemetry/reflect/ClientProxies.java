@@ -30,9 +30,11 @@ final class ClientProxies {
         instance = call(field(proxy, "context"), "get", get(proxy, "arc_bean"));
       } else {
         var isOfWeld = Types.hasNameWith(proxy.getClass(), List.of(OF_WELD));
+        // Before Weld 3.1, that method had no prefix.
+        var handler = Reflected.has(proxy, "weld_getHandler", 0) ? "weld_getHandler" : "getHandler";
         var source =
             isOfWeld
-                ? field(get(proxy, "weld_getHandler"), "beanInstance")
+                ? field(get(proxy, handler), "beanInstance")
                 : field(proxy, "owbContextualInstanceProvider");
         var bean = field(source, "bean");
         var manager = field(source, isOfWeld ? "manager" : "beanManager");

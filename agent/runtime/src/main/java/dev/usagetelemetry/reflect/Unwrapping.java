@@ -51,6 +51,16 @@ public final class Unwrapping {
     return className.endsWith(".common.base.Optional");
   }
 
+  /**
+   * Returns whether a value is a CDI client proxy of this type, and so its bean has the type too.
+   */
+  public static boolean isProxyOf(@Nullable Object value, String className, Members members) {
+    return value != null
+        && members.isWrapper(value.getClass())
+        && ClientProxies.includes(value.getClass())
+        && Types.isInstance(value, className);
+  }
+
   /** Returns whether a value is of a common final class, which is quick to test in a long loop. */
   public static boolean isPlain(@Nullable Object value) {
     return value instanceof Boolean || value instanceof String || value instanceof Integer;
@@ -94,7 +104,7 @@ public final class Unwrapping {
     return switch (value.getClass().getName()) {
       case "scala.Some" -> members.call(value, "get");
       case "scala.None$" -> null;
-      default -> ClientProxies.beanOf(value);
+      default -> members.typeArguments().behind(value, ClientProxies.beanOf(value));
     };
   }
 }
