@@ -100,10 +100,10 @@ class ActiveMqIT extends ServerTrial<ActiveMq> {
 
   private static String passwords(boolean anonymous) {
     return """
-        <plugins><simpleAuthenticationPlugin anonymousAccessAllowed='%b'><users>
-          <authenticationUser username='PLANTED-user' password='PLANTED-password' groups='users'/>
-        </users></simpleAuthenticationPlugin></plugins>
-        """
+    <plugins><simpleAuthenticationPlugin anonymousAccessAllowed='%b'><users>
+      <authenticationUser username='PLANTED-user' password='PLANTED-password' groups='users'/>
+    </users></simpleAuthenticationPlugin></plugins>
+    """
         .formatted(anonymous);
   }
 

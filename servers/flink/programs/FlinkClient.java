@@ -14,13 +14,12 @@ class FlinkClient {
     cluster.setParallelism(1);
     cluster.fromSequence(0, Long.MAX_VALUE).sinkTo(new DiscardingSink<>());
     var jobs = new ArrayDeque<JobClient>();
-    Commands.serve(
-        line -> {
-          if (line.equals("run")) {
-            jobs.push(cluster.executeAsync("PLANTED-job"));
-          } else {
-            jobs.pop().cancel().get();
-          }
-        });
+    Commands.serve(line -> {
+      if (line.equals("run")) {
+        jobs.push(cluster.executeAsync("PLANTED-job"));
+      } else {
+        jobs.pop().cancel().get();
+      }
+    });
   }
 }

@@ -11,16 +11,15 @@ class HadoopClient {
     var configuration = new Configuration();
     configuration.set("dfs.replication", "1");
     var files = FileSystem.get(URI.create(arguments[0]), configuration);
-    Commands.serve(
-        line -> {
-          var words = line.split(" ");
-          if (words[0].equals("write")) {
-            try (var out = files.create(new Path(words[1]))) {
-              out.writeUTF("PLANTED-content");
-            }
-          } else {
-            files.delete(new Path(words[1]), false);
-          }
-        });
+    Commands.serve(line -> {
+      var words = line.split(" ");
+      if (words[0].equals("write")) {
+        try (var out = files.create(new Path(words[1]))) {
+          out.writeUTF("PLANTED-content");
+        }
+      } else {
+        files.delete(new Path(words[1]), false);
+      }
+    });
   }
 }

@@ -34,13 +34,12 @@ public final class HazelcastMembers {
   /** The threads of a member hold it for a moment after its shutdown. */
   private static void collectGarbageFromNowOn() {
     var collector =
-        new Thread(
-            () -> {
-              while (true) {
-                System.gc();
-                LockSupport.parkNanos(1_000_000_000L);
-              }
-            });
+        new Thread(() -> {
+          while (true) {
+            System.gc();
+            LockSupport.parkNanos(1_000_000_000L);
+          }
+        });
     collector.setDaemon(true);
     collector.start();
   }

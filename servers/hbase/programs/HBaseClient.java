@@ -14,20 +14,19 @@ class HBaseClient {
     configuration.set("hbase.zookeeper.property.clientPort", arguments[0]);
     try (var connection = ConnectionFactory.createConnection(configuration);
         var admin = connection.getAdmin()) {
-      Commands.serve(
-          line -> {
-            var words = line.split(" ");
-            var table = TableName.valueOf(words[1]);
-            if (words[0].equals("create")) {
-              admin.createTable(
-                  TableDescriptorBuilder.newBuilder(table)
-                      .setColumnFamily(ColumnFamilyDescriptorBuilder.of("PLANTED"))
-                      .build());
-            } else {
-              admin.disableTable(table);
-              admin.deleteTable(table);
-            }
-          });
+      Commands.serve(line -> {
+        var words = line.split(" ");
+        var table = TableName.valueOf(words[1]);
+        if (words[0].equals("create")) {
+          admin.createTable(
+              TableDescriptorBuilder.newBuilder(table)
+                  .setColumnFamily(ColumnFamilyDescriptorBuilder.of("PLANTED"))
+                  .build());
+        } else {
+          admin.disableTable(table);
+          admin.deleteTable(table);
+        }
+      });
     }
   }
 }

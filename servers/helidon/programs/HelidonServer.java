@@ -56,13 +56,12 @@ public final class HelidonServer {
 
   private static void serve(int port, Tls tls) {
     on(port)
-        .routing(
-            routes ->
-                routes
-                    .get("/PLANTED/second", (request, response) -> response.send(startSecond(tls)))
-                    .get(
-                        "/PLANTED/no-second",
-                        (request, response) -> response.send("" + second.stop().isRunning())))
+        .routing(routes ->
+            routes
+                .get("/PLANTED/second", (request, response) -> response.send(startSecond(tls)))
+                .get(
+                    "/PLANTED/no-second",
+                    (request, response) -> response.send("" + second.stop().isRunning())))
         .build()
         .start();
   }

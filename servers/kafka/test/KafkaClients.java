@@ -83,11 +83,10 @@ public final class KafkaClients implements AutoCloseable {
       consumer.subscribe(List.of(topic));
       Wait.patiently("partitions for " + group)
           .pollInSameThread()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(200));
-                return !consumer.assignment().isEmpty();
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(200));
+            return !consumer.assignment().isEmpty();
+          });
       consumer.commitSync();
     }
   }

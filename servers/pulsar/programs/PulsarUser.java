@@ -21,16 +21,15 @@ public final class PulsarUser {
 
   public static void main(String[] addresses) throws Exception {
     try (var pulsar = PulsarClient.builder().serviceUrl(addresses[1]).build()) {
-      Commands.serve(
-          line -> {
-            var words = line.split(" ");
-            switch (words[0]) {
-              case "READ" ->
-                  pulsar.newReader().topic(words[1]).startMessageId(MessageId.earliest).create();
-              case "CLOSE" -> pulsar.close();
-              default -> call(words[0], addresses[0] + words[1]);
-            }
-          });
+      Commands.serve(line -> {
+        var words = line.split(" ");
+        switch (words[0]) {
+          case "READ" ->
+              pulsar.newReader().topic(words[1]).startMessageId(MessageId.earliest).create();
+          case "CLOSE" -> pulsar.close();
+          default -> call(words[0], addresses[0] + words[1]);
+        }
+      });
     }
   }
 

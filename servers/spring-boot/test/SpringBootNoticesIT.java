@@ -56,16 +56,14 @@ class SpringBootNoticesIT {
       collector.awaitMessages(3);
 
       assertThat(OurLines.complaints(process.console()))
-          .satisfiesOnlyOnce(
-              line ->
-                  assertThat(line)
-                      .containsPattern(
-                          "Apache Tomcat 10\\.1\\.20\\.0 is affected by .* Version 10\\.1\\.\\d+ fixes"))
-          .satisfiesOnlyOnce(
-              line ->
-                  assertThat(line)
-                      .containsPattern(
-                          "Spring 6\\.1\\.6 is affected by .* filed under org\\.springframework:spring-web"))
+          .satisfiesOnlyOnce(line ->
+              assertThat(line)
+                  .containsPattern(
+                      "Apache Tomcat 10\\.1\\.20\\.0 is affected by .* Version 10\\.1\\.\\d+ fixes"))
+          .satisfiesOnlyOnce(line ->
+              assertThat(line)
+                  .containsPattern(
+                      "Spring 6\\.1\\.6 is affected by .* filed under org\\.springframework:spring-web"))
           .satisfiesOnlyOnce(
               line -> assertThat(line).containsPattern("not checked: .*Jackson 2\\.15\\.4"));
       var page = Files.readString(collector.publish("--advisories=" + records));

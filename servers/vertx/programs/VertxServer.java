@@ -72,23 +72,20 @@ public final class VertxServer {
     public void start(Promise<Void> started) {
       vertx
           .createHttpServer()
-          .requestHandler(
-              request ->
-                  does(vertx, request.path())
-                      .onComplete(
-                          done -> {
-                            int status = done.succeeded() ? 200 : 500;
-                            request.response().setStatusCode(status).end();
-                          }))
+          .requestHandler(request ->
+              does(vertx, request.path())
+                  .onComplete(done -> {
+                    int status = done.succeeded() ? 200 : 500;
+                    request.response().setStatusCode(status).end();
+                  }))
           .listen(port, "127.0.0.1")
-          .onComplete(
-              listening -> {
-                if (listening.succeeded()) {
-                  started.complete();
-                } else {
-                  started.fail(listening.cause());
-                }
-              });
+          .onComplete(listening -> {
+            if (listening.succeeded()) {
+              started.complete();
+            } else {
+              started.fail(listening.cause());
+            }
+          });
     }
   }
 

@@ -135,11 +135,10 @@ final class WildFly extends LoggedServer {
   private String withFreePorts(String xml) {
     return BINDING
         .matcher(xml)
-        .replaceAll(
-            binding -> {
-              var port = ports.computeIfAbsent(binding.group(2), name -> Ports.free(1).get(0));
-              return binding.group(1) + port + "\"";
-            });
+        .replaceAll(binding -> {
+          var port = ports.computeIfAbsent(binding.group(2), name -> Ports.free(1).get(0));
+          return binding.group(1) + port + "\"";
+        });
   }
 
   /** Tells the nodes of each other, and shortens the wait for one that is dead. */

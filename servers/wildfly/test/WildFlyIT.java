@@ -48,9 +48,8 @@ class WildFlyIT extends ServerTrial<WildFly> {
     node.awaitNext("{deployments: {runningCount: 1}}");
     server.manage("", "operation: 'reload'");
     node.receiver()
-        .awaitNext(
-            message ->
-                message.at("/uptime").asString().compareTo(used.at("/uptime").asString()) < 0);
+        .awaitNext(message ->
+            message.at("/uptime").asString().compareTo(used.at("/uptime").asString()) < 0);
     node.awaitNext("{deployments: {runningCount: 1}, webApplications: {runningCount: 1}}");
 
     server.manage(

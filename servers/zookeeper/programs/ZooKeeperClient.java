@@ -9,18 +9,17 @@ class ZooKeeperClient {
   public static void main(String[] arguments) throws Exception {
     var client = new ZooKeeper(arguments[0], 10_000, event -> {});
     client.addAuthInfo("digest", "PLANTED-user:PLANTED-password".getBytes());
-    Commands.serve(
-        line -> {
-          var words = line.split(" ");
-          switch (words[0]) {
-            case "create" -> create(client, words[1], CreateMode.PERSISTENT);
-            case "create-ephemeral" -> create(client, words[1], CreateMode.EPHEMERAL);
-            case "delete" -> client.delete(words[1], -1);
-            case "watch" -> client.exists(words[1], true);
-            case "close" -> client.close();
-            default -> throw new IllegalArgumentException(line);
-          }
-        });
+    Commands.serve(line -> {
+      var words = line.split(" ");
+      switch (words[0]) {
+        case "create" -> create(client, words[1], CreateMode.PERSISTENT);
+        case "create-ephemeral" -> create(client, words[1], CreateMode.EPHEMERAL);
+        case "delete" -> client.delete(words[1], -1);
+        case "watch" -> client.exists(words[1], true);
+        case "close" -> client.close();
+        default -> throw new IllegalArgumentException(line);
+      }
+    });
   }
 
   private static void create(ZooKeeper client, String path, CreateMode mode) throws Exception {

@@ -15,12 +15,11 @@ public final class OldVertxServer {
     PfxOptions keys = new PfxOptions().setPath(arguments[1]).setPassword("changeit");
     vertx
         .createHttpServer()
-        .requestHandler(
-            request ->
-                vertx
-                    .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(keys))
-                    .requestHandler(other -> other.response().end())
-                    .listen(port + 1, "127.0.0.1", done -> request.response().end()))
+        .requestHandler(request ->
+            vertx
+                .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(keys))
+                .requestHandler(other -> other.response().end())
+                .listen(port + 1, "127.0.0.1", done -> request.response().end()))
         .listen(port, "127.0.0.1", done -> System.out.println("OldVertxServer is up"));
   }
 }

@@ -18,22 +18,19 @@ public final class HazelcastTour {
 
   public static void main(String[] arguments) {
     Deque<HazelcastInstance> clients = new ArrayDeque<>();
-    Commands.serve(
-        line -> {
-          switch (line) {
-            case "leave" -> clients.removeLast().shutdown();
-            case "use" -> use(clients.getFirst());
-            default -> {
-              var config = new ClientConfig().setClusterName("PLANTED-cluster");
-              var network = config.getNetworkConfig().addAddress(arguments[0]);
-              network.getAutoDetectionConfig().setEnabled(false);
-              network
-                  .getClusterRoutingConfig()
-                  .setRoutingMode(RoutingMode.valueOf(line.split(" ")[1]));
-              clients.add(HazelcastClient.newHazelcastClient(config));
-            }
-          }
-        });
+    Commands.serve(line -> {
+      switch (line) {
+        case "leave" -> clients.removeLast().shutdown();
+        case "use" -> use(clients.getFirst());
+        default -> {
+          var config = new ClientConfig().setClusterName("PLANTED-cluster");
+          var network = config.getNetworkConfig().addAddress(arguments[0]);
+          network.getAutoDetectionConfig().setEnabled(false);
+          network.getClusterRoutingConfig().setRoutingMode(RoutingMode.valueOf(line.split(" ")[1]));
+          clients.add(HazelcastClient.newHazelcastClient(config));
+        }
+      }
+    });
     HazelcastClient.shutdownAll();
   }
 

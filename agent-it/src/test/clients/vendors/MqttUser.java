@@ -12,20 +12,19 @@ public final class MqttUser {
 
   public static void main(String[] arguments) {
     Deque<MqttClient> clients = new ArrayDeque<>();
-    Commands.serve(
-        line -> {
-          if (line.equals("leave")) {
-            clients.removeLast().disconnect();
-            return;
-          }
-          var options = new MqttConnectOptions();
-          options.setMqttVersion(Integer.parseInt(line.split(" ")[1]));
-          var client =
-              new MqttClient(arguments[0], "PLANTED-" + clients.size(), new MemoryPersistence());
-          client.connect(options);
-          client.publish("PLANTED/topic", new byte[] {1}, 1, true);
-          clients.add(client);
-        });
+    Commands.serve(line -> {
+      if (line.equals("leave")) {
+        clients.removeLast().disconnect();
+        return;
+      }
+      var options = new MqttConnectOptions();
+      options.setMqttVersion(Integer.parseInt(line.split(" ")[1]));
+      var client =
+          new MqttClient(arguments[0], "PLANTED-" + clients.size(), new MemoryPersistence());
+      client.connect(options);
+      client.publish("PLANTED/topic", new byte[] {1}, 1, true);
+      clients.add(client);
+    });
     System.exit(0);
   }
 }

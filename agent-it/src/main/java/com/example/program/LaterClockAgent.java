@@ -20,9 +20,8 @@ public final class LaterClockAgent {
         .with(RedefinitionStrategy.RETRANSFORMATION)
         .ignore(none())
         .type(named("java.time.Clock$SystemClock"))
-        .transform(
-            (builder, type, loader, module, domain) ->
-                builder.visit(Advice.to(LaterClockAgent.class).on(named("millis"))))
+        .transform((builder, type, loader, module, domain) ->
+            builder.visit(Advice.to(LaterClockAgent.class).on(named("millis"))))
         .installOn(instrumentation);
   }
 

@@ -56,14 +56,13 @@ public final class RestlessAgent implements ClassFileTransformer {
   /** Retransforms Tomcat's core classes again and again. */
   private static void begin(Instrumentation instrumentation) {
     var thread =
-        new Thread(
-            () -> {
-              for (var time = 0; time < 1000; time++) {
-                for (Class<?> each : instrumentation.getAllLoadedClasses()) {
-                  again(instrumentation, each);
-                }
-              }
-            });
+        new Thread(() -> {
+          for (var time = 0; time < 1000; time++) {
+            for (Class<?> each : instrumentation.getAllLoadedClasses()) {
+              again(instrumentation, each);
+            }
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -40,10 +40,9 @@ class CoarsePrecisionIT {
       }
       // Rounded from four topics with two partitions each.
       var coarse =
-          receiver.awaitNext(
-              each ->
-                  each.at("/topics/count").asInt() == 2
-                      && each.at("/topics/localPartitionCount").asInt() == 5);
+          receiver.awaitNext(each ->
+              each.at("/topics/count").asInt() == 2
+                  && each.at("/topics/localPartitionCount").asInt() == 5);
       var shown = preview(process);
       assertThat(coarse.at("/version").asString()).isEqualTo(TestedVersions.newest("kafka"));
       assertThat(coarse.has("tag")).as("a commit id").isFalse();

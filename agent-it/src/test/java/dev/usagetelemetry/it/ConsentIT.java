@@ -69,9 +69,8 @@ class ConsentIT {
               "message": { "shop": { "one": { "number": "1", "about": "One" } } }
             }
             """);
-    assertSendsNothing(
-        server ->
-            server.command("profiles=" + profile).variable("TOMCAT_TELEMETRY_OPTOUT", "true"));
+    assertSendsNothing(server ->
+        server.command("profiles=" + profile).variable("TOMCAT_TELEMETRY_OPTOUT", "true"));
   }
 
   @Test

@@ -29,11 +29,10 @@ class CountingIT {
       receiver.awaitAny();
       // On a busy machine, all calls may fall between two messages.
       Wait.patiently("a message that was made during the calls")
-          .until(
-              () -> {
-                deliverMillion(broker);
-                return receiver.bodies().stream().anyMatch(CountingIT::hasPartOfAMillion);
-              });
+          .until(() -> {
+            deliverMillion(broker);
+            return receiver.bodies().stream().anyMatch(CountingIT::hasPartOfAMillion);
+          });
       var millions = millionsDone(broker);
       // One message may be under way, and the message after that has the last calls.
       receiver.awaitNext(message -> true);

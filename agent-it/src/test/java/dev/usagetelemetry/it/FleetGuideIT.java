@@ -43,11 +43,10 @@ class FleetGuideIT {
         var otherTomcat = new EmbeddedServer(other).start(guide.inImage(new JavaCommand(other)))) {
       Wait.patiently("two messages of each product")
           .pollInterval(Duration.ofSeconds(2))
-          .untilAsserted(
-              () ->
-                  assertThat(guide.get("metrics"))
-                      .contains("telemetry_messages_total{product=\"tomcat\"} 2")
-                      .contains("telemetry_messages_total{product=\"jvm\"} 2"));
+          .untilAsserted(() ->
+              assertThat(guide.get("metrics"))
+                  .contains("telemetry_messages_total{product=\"tomcat\"} 2")
+                  .contains("telemetry_messages_total{product=\"jvm\"} 2"));
 
       assertThat(guide.get(""))
           .contains("All products", "Apache Tomcat", "Java server", "out of support");

@@ -61,7 +61,8 @@ class LargeLedgerIT {
         var line =
             """
             {"n":%s,"time":"%s","id":"%s","profile":"h2","message":{"uptime":"01:00:00"},\
-            "outcome":"not sent: no endpoint","before":"%s"}"""
+            "outcome":"not sent: no endpoint","before":"%s"}\
+            """
                 .formatted(
                     entries, Instant.ofEpochSecond(entries * 7200L), UUID.randomUUID(), before);
         out.write(line + "\n");

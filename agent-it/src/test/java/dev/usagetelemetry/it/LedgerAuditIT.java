@@ -176,9 +176,8 @@ class LedgerAuditIT {
             .toList()) {
       row.matcher(day.group())
           .results()
-          .forEach(
-              each ->
-                  counts.put(day.group(1) + " " + each.group(1), Integer.valueOf(each.group(2))));
+          .forEach(each ->
+              counts.put(day.group(1) + " " + each.group(1), Integer.valueOf(each.group(2))));
     }
     return counts;
   }

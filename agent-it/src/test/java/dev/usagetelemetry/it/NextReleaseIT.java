@@ -55,20 +55,20 @@ class NextReleaseIT {
   private static final List<String> FIELDS =
       List.of(
           """
-      "tls": {"flag": "server.tls"}, "timeout": {"count": "server.timeout", "unit": "seconds"},
-      "workers": {"count": "server.workers"}, "store": {"token": "server.store", "of": ["Disk", "Tape"]},
-      "commands": {"tally": "commands", "of": ["Put"], "else": "Other"}
-      """,
+          "tls": {"flag": "server.tls"}, "timeout": {"count": "server.timeout", "unit": "seconds"},
+          "workers": {"count": "server.workers"}, "store": {"token": "server.store", "of": ["Disk", "Tape"]},
+          "commands": {"tally": "commands", "of": ["Put"], "else": "Other"}
+          """,
           """
-      "tls": {"token": {"server.tls": "On"}, "else": "Off"}, "timeout": {"count": "server.timeout", "unit": "seconds"},
-      "threads": {"count": "server.workers"}, "store": {"token": "server.store", "of": ["Disk", "Tape"]},
-      "commands": {"tally": "commands", "of": ["Put", "Xml"], "else": "Other", "deprecated": {"Xml": {"removal": "3.0"}}}
-      """,
+          "tls": {"token": {"server.tls": "On"}, "else": "Off"}, "timeout": {"count": "server.timeout", "unit": "seconds"},
+          "threads": {"count": "server.workers"}, "store": {"token": "server.store", "of": ["Disk", "Tape"]},
+          "commands": {"tally": "commands", "of": ["Put", "Xml"], "else": "Other", "deprecated": {"Xml": {"removal": "3.0"}}}
+          """,
           """
-      "tls": {"token": {"server.tls": "On"}, "else": "Off"}, "timeout": {"count": "server.timeout", "unit": "milliseconds"},
-      "threads": {"count": "server.workers"}, "store": {"token": "server.store", "of": ["Disk", "Cloud"]},
-      "commands": {"tally": "commands", "of": ["Put"], "else": "Other"}
-      """);
+          "tls": {"token": {"server.tls": "On"}, "else": "Off"}, "timeout": {"count": "server.timeout", "unit": "milliseconds"},
+          "threads": {"count": "server.workers"}, "store": {"token": "server.store", "of": ["Disk", "Cloud"]},
+          "commands": {"tally": "commands", "of": ["Put"], "else": "Other"}
+          """);
 
   @TempDir Path directory;
 
@@ -98,12 +98,11 @@ class NextReleaseIT {
       assertThat(groups(product, "tls")).isEqualTo(Map.of("On", 2, "absent", 1));
       assertThat(groups(product, "tls_flag")).isEqualTo(Map.of("yes", 1, "absent", 2));
       Map.of("workers", 2, "threads", 1, "timeout_seconds", 1, "timeout", 2)
-          .forEach(
-              (field, absent) ->
-                  assertThat(groups(product, field))
-                      .as(field)
-                      .hasSize(2)
-                      .containsEntry("absent", absent));
+          .forEach((field, absent) ->
+              assertThat(groups(product, field))
+                  .as(field)
+                  .hasSize(2)
+                  .containsEntry("absent", absent));
       assertThat(product.at("/deprecations/0/feature").stringValue()).isEqualTo("commands.Xml");
       assertThat(product.at("/deprecations/0/weeks/0/users").intValue()).isEqualTo(1);
       assertThat(product.at("/deprecations/0/weeks/0/reporting").intValue()).isEqualTo(1);

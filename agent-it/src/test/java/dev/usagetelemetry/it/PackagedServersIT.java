@@ -141,10 +141,9 @@ class PackagedServersIT {
   private static void assertNothingIsSent(JavaCommand server) throws IOException {
     try (var receiver = new Receiver();
         var process = withoutConsole(server).agent(settings(receiver)).keepingLedger().start()) {
-      Wait.until(
-          () ->
-              Files.exists(process.ledger())
-                  && Files.readString(process.ledger()).contains("it could not be shown"));
+      Wait.until(() ->
+          Files.exists(process.ledger())
+              && Files.readString(process.ledger()).contains("it could not be shown"));
 
       assertThat(receiver.bodies()).isEmpty();
     }

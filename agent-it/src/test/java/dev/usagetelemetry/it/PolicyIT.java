@@ -87,9 +87,8 @@ class PolicyIT {
                               + "=first-report=PT0.1S,ledger="
                               + ledger))) {
         process.awaitOnConsole("not sent, since no endpoint is set");
-        Wait.until(
-            () ->
-                Files.exists(ledger) && Files.readString(ledger).contains("not sent: no endpoint"));
+        Wait.until(() ->
+            Files.exists(ledger) && Files.readString(ledger).contains("not sent: no endpoint"));
       }
       var policy = Files.writeString(directory.resolve("policy.properties"), LABELING + own.url());
 

@@ -109,12 +109,11 @@ class PreviewIT {
       dormant.awaitOnConsole("sleeping");
       without.awaitOnConsole("sleeping");
       assertThat(tool().run("preview", dormant.pidOfJvm()))
-          .satisfies(
-              result -> {
-                assertThat(result.exit()).isEqualTo(1);
-                assertThat(result.out()).isEmpty();
-                assertThat(result.err()).contains("has seen no server that matches a profile");
-              });
+          .satisfies(result -> {
+            assertThat(result.exit()).isEqualTo(1);
+            assertThat(result.out()).isEmpty();
+            assertThat(result.err()).contains("has seen no server that matches a profile");
+          });
       assertThat(
               tool().run("explain", without.pidOfJvm()).err()
                   + tool().run("preview", without.pidOfJvm()).err())

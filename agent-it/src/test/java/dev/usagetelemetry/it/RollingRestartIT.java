@@ -62,12 +62,11 @@ class RollingRestartIT {
         intakes.add(CollectorJar.startIntake(directory, port, topic));
       }
       for (var sender = 0; sender < SENDERS; sender++) {
-        senders.execute(
-            () -> {
-              while (!senders.isShutdown()) {
-                answers.add(CollectorJar.post(url, messageOfANewNode()));
-              }
-            });
+        senders.execute(() -> {
+          while (!senders.isShutdown()) {
+            answers.add(CollectorJar.post(url, messageOfANewNode()));
+          }
+        });
       }
       for (var turn = 0; turn < 2; turn++) {
         var before = answers.size();

@@ -73,11 +73,10 @@ class ServerImageRecipeIT {
     Pattern.compile("(?m)^ENV (\\w+)=\"(.*)\"$")
         .matcher(Files.readString(RECIPES.resolve("server.Dockerfile")))
         .results()
-        .forEach(
-            line ->
-                command.variable(
-                    line.group(1),
-                    line.group(2).replace("/opt/usage-telemetry-agent.jar", Built.agent() + "")));
+        .forEach(line ->
+            command.variable(
+                line.group(1),
+                line.group(2).replace("/opt/usage-telemetry-agent.jar", Built.agent() + "")));
     return command;
   }
 }

@@ -112,12 +112,12 @@ class ServerPagesIT {
     var profile = Json.file(new ServerFolder(id).profile());
     var product = profile.at("/product").asString();
     return """
-        <!-- Made by ServerPagesIT from servers/%2$s: do not edit. -->
-        # %1$s
+    <!-- Made by ServerPagesIT from servers/%2$s: do not edit. -->
+    # %1$s
 
-        [Profile](../../servers/%2$s/profile.json).%3$s
+    [Profile](../../servers/%2$s/profile.json).%3$s
 
-        """
+    """
             .formatted(product, id, TestedVersions.exist(id) ? tested(id) : "")
         + (TestedVersions.exist(id) ? ownSwitch(product, profile) : "")
         + ownFields(id)
@@ -179,14 +179,13 @@ class ServerPagesIT {
 
   private static String oldJava(String id) throws IOException {
     return OldJava.of(id)
-        .map(
-            old ->
-                "; %s on Java %s"
-                    .formatted(
-                        old.version(),
-                        old.releases().stream()
-                            .map(String::valueOf)
-                            .collect(Collectors.joining(" and "))))
+        .map(old ->
+            "; %s on Java %s"
+                .formatted(
+                    old.version(),
+                    old.releases().stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" and "))))
         .orElse("");
   }
 

@@ -46,16 +46,17 @@ class UnseenValuesPageIT {
       }
     }
     return """
-        <!-- Made by UnseenValuesPageIT from each server's unseen.txt: do not edit. -->
-        # Values that no test has seen
+    <!-- Made by UnseenValuesPageIT from each server's unseen.txt: do not edit. -->
+    # Values that no test has seen
 
-        The flags and tokens of the [built-in servers](../docs/servers/README.md) have %s values. \
-        `mvn verify -Pservers` expects and receives %s of them from real servers, \
-        and fails unless this table lists exactly the rest.
+    The flags and tokens of the [built-in servers](../docs/servers/README.md) have %s values. \
+    `mvn verify -Pservers` expects and receives %s of them from real servers, \
+    and fails unless this table lists exactly the rest.
 
-        | server | values | why |
-        |---|---|---|
-        %s"""
+    | server | values | why |
+    |---|---|---|
+    %s\
+    """
         .formatted(all, all - unseen, rows);
   }
 

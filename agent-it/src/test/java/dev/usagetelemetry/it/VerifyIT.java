@@ -125,14 +125,13 @@ class VerifyIT {
               "capture": { "server": { "on": "exit of Moody.open()", "means": "started" } },
               "message": { "lanes": { "number": "3" } } }
             """);
-    return verify(
-        seconds ->
-            new JavaCommand(directory)
-                .option("-Dfolder=" + Files.createTempDirectory(directory, "starts"))
-                .option(options)
-                .main(classes.toString(), "Moody", first, second)
-                .underAgentTool("verify", seconds)
-                .variable("USAGE_TELEMETRY_PROFILES", profile.toString()));
+    return verify(seconds ->
+        new JavaCommand(directory)
+            .option("-Dfolder=" + Files.createTempDirectory(directory, "starts"))
+            .option(options)
+            .main(classes.toString(), "Moody", first, second)
+            .underAgentTool("verify", seconds)
+            .variable("USAGE_TELEMETRY_PROFILES", profile.toString()));
   }
 
   /** A check that cannot fail proves nothing. */
@@ -143,11 +142,10 @@ class VerifyIT {
     try (var listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var port = Integer.toString(listening.getLocalPort());
       var result =
-          verify(
-              seconds ->
-                  eventStore(jar, "verify", seconds)
-                      .variable("TALKS_TO", port)
-                      .variable("TALKS_ON", thread));
+          verify(seconds ->
+              eventStore(jar, "verify", seconds)
+                  .variable("TALKS_TO", port)
+                  .variable("TALKS_ON", thread));
       assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
       assertThat(result.out())
           .contains("FAILED   only with the agent, the process contacted ")
@@ -166,10 +164,8 @@ class VerifyIT {
   @Test
   void skips_the_connection_check_without_strace() throws Exception {
     var result =
-        verify(
-            seconds ->
-                eventStore(Built.agent(), "verify", seconds)
-                    .variable("PATH", directory.toString()));
+        verify(seconds ->
+            eventStore(Built.agent(), "verify", seconds).variable("PATH", directory.toString()));
     assertThat(result.out())
         .contains("skipped  connections and name lookups: strace is not available")
         .contains("5 of 6 checks passed. None failed; the rest was skipped.");

@@ -318,11 +318,10 @@ class HouseTest {
   void every_documented_line_is_in_use() {
     var lines = CLASSES.get(LogLine.class);
     assertThat(LogLine.values())
-        .allSatisfy(
-            line ->
-                assertThat(lines.getField(line.name()).getAccessesToSelf())
-                    .as(line.name())
-                    .anyMatch(access -> !access.getOriginOwner().equals(lines)));
+        .allSatisfy(line ->
+            assertThat(lines.getField(line.name()).getAccessesToSelf())
+                .as(line.name())
+                .anyMatch(access -> !access.getOriginOwner().equals(lines)));
   }
 
   @Test

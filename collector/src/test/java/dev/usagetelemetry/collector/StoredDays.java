@@ -47,10 +47,10 @@ public final class StoredDays {
    */
   public static String broker(String version, int cluster, int node, int size) {
     return """
-        {"version": "%s", "uptime": "40.00:00:00", "countedFor": "1.00:00:00", "transactions": {"Commit": 10},
-         "environment": {"javaVersion": 21}, "configuration": {"clusterSize": %d},
-         "cluster": {"nodeId": "%s", "leaderId": "%s"}}
-        """
+    {"version": "%s", "uptime": "40.00:00:00", "countedFor": "1.00:00:00", "transactions": {"Commit": 10},
+     "environment": {"javaVersion": 21}, "configuration": {"clusterSize": %d},
+     "cluster": {"nodeId": "%s", "leaderId": "%s"}}
+    """
         .formatted(version, size, id(100 * cluster + node), id(100 * cluster));
   }
 

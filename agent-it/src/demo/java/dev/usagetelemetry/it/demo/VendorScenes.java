@@ -59,11 +59,11 @@ final class VendorScenes {
             .findFirst()
             .orElseThrow();
     return """
-        Kafka %s is affected by %s, and uses the deprecated feature %s.
-        Its operator learned both from the log, and its vendor from this page:
+    Kafka %s is affected by %s, and uses the deprecated feature %s.
+    Its operator learned both from the log, and its vendor from this page:
 
-            %s
-        """
+        %s
+    """
         .formatted(
             OLD,
             kafka.requiredAt("/exposure/advisories/0/id").asString(),

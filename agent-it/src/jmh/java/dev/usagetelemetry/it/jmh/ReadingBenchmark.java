@@ -125,15 +125,14 @@ public class ReadingBenchmark {
     var results = byObjects(new Runner(options).run());
     System.out.printf(
         "%n| objects | first time | when warm | of one object |%n|---|---|---|---|%n");
-    results.forEach(
-        (objects, nanos) ->
-            System.out.printf(
-                Locale.ROOT,
-                "| %,d | %,.1f ms | %,.3f ms | %,.0f ns |%n",
-                objects,
-                nanos.get("first") / 1e6,
-                nanos.get("warm") / 1e6,
-                nanos.get("warm") / objects));
+    results.forEach((objects, nanos) ->
+        System.out.printf(
+            Locale.ROOT,
+            "| %,d | %,.1f ms | %,.3f ms | %,.0f ns |%n",
+            objects,
+            nanos.get("first") / 1e6,
+            nanos.get("warm") / 1e6,
+            nanos.get("warm") / objects));
   }
 
   private static Map<Integer, Map<String, Double>> byObjects(Collection<RunResult> results) {

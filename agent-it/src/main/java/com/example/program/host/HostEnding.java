@@ -45,10 +45,9 @@ enum HostEnding {
     void run() {
       Runtime.getRuntime()
           .addShutdownHook(
-              new Thread(
-                  () -> {
-                    throw new IllegalStateException("told to");
-                  }));
+              new Thread(() -> {
+                throw new IllegalStateException("told to");
+              }));
       System.exit(3);
     }
   },

@@ -25,18 +25,17 @@ final class OddContainers {
   /** Starts a thread that changes two of them all the time. */
   void begin() {
     var changer =
-        new Thread(
-            () -> {
-              for (var i = 0; true; i++) {
-                changing.add(i);
-                changingMap.put(i % 1000, i);
-                if (changing.size() > 1000) {
-                  changing.clear();
-                  changingMap.clear();
-                }
-                LockSupport.parkNanos(1_000);
-              }
-            });
+        new Thread(() -> {
+          for (var i = 0; true; i++) {
+            changing.add(i);
+            changingMap.put(i % 1000, i);
+            if (changing.size() > 1000) {
+              changing.clear();
+              changingMap.clear();
+            }
+            LockSupport.parkNanos(1_000);
+          }
+        });
     changer.setDaemon(true);
     changer.start();
   }
@@ -115,10 +114,9 @@ final class OddContainers {
   }
 
   Iterable<Integer> whoseNextIsMissing() {
-    return Stuck.endless(
-        () -> {
-          throw new NoSuchElementException();
-        });
+    return Stuck.endless(() -> {
+      throw new NoSuchElementException();
+    });
   }
 
   Map<String, Integer> mapWithoutEntries() {

@@ -15,12 +15,11 @@ final class Stuck {
   /** Starts a thread that takes a lock and keeps it. */
   void begin() {
     var holder =
-        new Thread(
-            () -> {
-              synchronized (taken) {
-                waitForEver();
-              }
-            });
+        new Thread(() -> {
+          synchronized (taken) {
+            waitForEver();
+          }
+        });
     holder.setDaemon(true);
     holder.start();
   }
@@ -72,20 +71,18 @@ final class Stuck {
   }
 
   Iterable<Integer> whoseNextWaits() {
-    return endless(
-        () -> {
-          waitForEver();
-          return 1;
-        });
+    return endless(() -> {
+      waitForEver();
+      return 1;
+    });
   }
 
   /** Has more than a million elements, and takes 1 ms for each. */
   Iterable<Integer> slowly() {
-    return endless(
-        () -> {
-          LockSupport.parkNanos(1_000_000);
-          return 1;
-        });
+    return endless(() -> {
+      LockSupport.parkNanos(1_000_000);
+      return 1;
+    });
   }
 
   /** Always has another element. */

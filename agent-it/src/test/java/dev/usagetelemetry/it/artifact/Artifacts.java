@@ -64,11 +64,11 @@ public final class Artifacts {
   private static String item(
       String group, String artifact, String version, String type, String classifier, String into) {
     return """
-        <artifactItem>
-          <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
-          <type>%s</type><classifier>%s</classifier><outputDirectory>%s</outputDirectory>
-        </artifactItem>
-        """
+    <artifactItem>
+      <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
+      <type>%s</type><classifier>%s</classifier><outputDirectory>%s</outputDirectory>
+    </artifactItem>
+    """
         .formatted(group, artifact, version, type, classifier, into);
   }
 
@@ -95,16 +95,16 @@ public final class Artifacts {
 
   private static String pom(String dependencies, String configuration) {
     return """
-        <project><modelVersion>4.0.0</modelVersion>
-        <groupId>fetch</groupId><artifactId>fetch</artifactId><version>1</version>
-        <packaging>pom</packaging>
-        %s
-        <build><plugins><plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
-          %s
-        </plugin></plugins></build></project>
-        """
+    <project><modelVersion>4.0.0</modelVersion>
+    <groupId>fetch</groupId><artifactId>fetch</artifactId><version>1</version>
+    <packaging>pom</packaging>
+    %s
+    <build><plugins><plugin>
+      <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+      <version>3.8.1</version>
+      %s
+    </plugin></plugins></build></project>
+    """
         .formatted(dependencies, configuration);
   }
 }

@@ -74,12 +74,11 @@ public record WarningsOnly(Path pipe, Process reader, Path shown) implements Aut
   private void assertShown(Receiver receiver) {
     var message = Receiver.parse(receiver.bodies().get(0));
     Wait.patiently("the disclosure and the message on standard error")
-        .untilAsserted(
-            () ->
-                assertThat(standardError())
-                    .containsOnlyOnce("\nTelemetry\n---------\n")
-                    .contains("Sending usage telemetry to " + receiver.url())
-                    .contains("\"uptime\": \"" + message.at("/uptime").asString() + "\""));
+        .untilAsserted(() ->
+            assertThat(standardError())
+                .containsOnlyOnce("\nTelemetry\n---------\n")
+                .contains("Sending usage telemetry to " + receiver.url())
+                .contains("\"uptime\": \"" + message.at("/uptime").asString() + "\""));
   }
 
   private String standardError() throws IOException {

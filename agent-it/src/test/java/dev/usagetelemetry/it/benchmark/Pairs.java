@@ -81,12 +81,10 @@ final class Pairs {
     }
     double base = millis.remove(TRANSFORMER);
     baseline.add(base);
-    millis.forEach(
-        (attached, its) -> {
-          ratios.computeIfAbsent(attached, any -> new ArrayList<>()).add(its / base);
-          progress.say(
-              "%s on %d, %s: %s".formatted(title(), jdk(), attached.title(), ratio(attached)));
-        });
+    millis.forEach((attached, its) -> {
+      ratios.computeIfAbsent(attached, any -> new ArrayList<>()).add(its / base);
+      progress.say("%s on %d, %s: %s".formatted(title(), jdk(), attached.title(), ratio(attached)));
+    });
     spent = spent.plus(progress.elapsed().minus(begin));
   }
 }

@@ -83,11 +83,10 @@ public record Footprint(long classes, double metaspaceKb, long residentKb) {
     Wait.patiently("the server to stop loading classes")
         .pollDelay(SETTLED)
         .pollInterval(SETTLED)
-        .until(
-            () -> {
-              var now = classes(process);
-              return Math.abs(now - last.getAndSet(now)) <= FEW && isOldEnough(process.jvm());
-            });
+        .until(() -> {
+          var now = classes(process);
+          return Math.abs(now - last.getAndSet(now)) <= FEW && isOldEnough(process.jvm());
+        });
     return of(process);
   }
 

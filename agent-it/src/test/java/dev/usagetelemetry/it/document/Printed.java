@@ -24,12 +24,11 @@ public final class Printed {
     var timeless = TIME.matcher(text).replaceAll("TIME");
     var general = PRODUCTS.matcher(timeless).replaceAll("for N products");
     return ID.matcher(OF_THIS_MACHINE.matcher(general).replaceAll("$1"))
-        .replaceAll(
-            id -> {
-              if (!ids.contains(id.group())) {
-                ids.add(id.group());
-              }
-              return "id " + ids.indexOf(id.group());
-            });
+        .replaceAll(id -> {
+          if (!ids.contains(id.group())) {
+            ids.add(id.group());
+          }
+          return "id " + ids.indexOf(id.group());
+        });
   }
 }

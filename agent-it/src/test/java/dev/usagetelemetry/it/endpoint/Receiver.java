@@ -169,10 +169,8 @@ public final class Receiver implements AutoCloseable {
     try (exchange) {
       exchange
           .getRequestHeaders()
-          .forEach(
-              (name, values) ->
-                  headerFields.add(
-                      name.toLowerCase(Locale.ROOT) + ": " + String.join(",", values)));
+          .forEach((name, values) ->
+              headerFields.add(name.toLowerCase(Locale.ROOT) + ": " + String.join(",", values)));
       received.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
       exchange.sendResponseHeaders(204, -1);
     }

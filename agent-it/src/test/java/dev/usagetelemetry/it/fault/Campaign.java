@@ -33,10 +33,9 @@ public final class Campaign {
       String family, FaultSequence sequence, ExecutorService threads) {
     var verdicts = threads.submit(() -> run(family, sequence));
     return sequence.faults().stream()
-        .map(
-            fault ->
-                DynamicTest.dynamicTest(
-                    fault, () -> verdicts.get(20, TimeUnit.MINUTES).assertPassed(fault)));
+        .map(fault ->
+            DynamicTest.dynamicTest(
+                fault, () -> verdicts.get(20, TimeUnit.MINUTES).assertPassed(fault)));
   }
 
   /** A host that ends badly may have felt any of its faults, even one that seemed to pass. */

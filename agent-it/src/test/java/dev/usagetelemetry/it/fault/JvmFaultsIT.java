@@ -92,12 +92,11 @@ class JvmFaultsIT extends Family {
       faults.add(
           Trial.of("a flight recording" + on)
               .withJvmDefaults()
-              .change(
-                  (command, folder) ->
-                      command
-                          .on(jdk)
-                          .option("-Xlog:disable")
-                          .option("-XX:StartFlightRecording=filename=x.jfr")));
+              .change((command, folder) ->
+                  command
+                      .on(jdk)
+                      .option("-Xlog:disable")
+                      .option("-XX:StartFlightRecording=filename=x.jfr")));
       faults.add(
           Trial.of("a class archive, made without the agent" + on)
               .withJvmDefaults()
@@ -141,18 +140,16 @@ class JvmFaultsIT extends Family {
   private static Trial jvm(String name, Path jdk, String options) {
     return Trial.of(name)
         .withJvmDefaults()
-        .change(
-            (command, folder) ->
-                command.on(jdk).option("-XX:TieredStopAtLevel=1").option(options.split(" ", -1)));
+        .change((command, folder) ->
+            command.on(jdk).option("-XX:TieredStopAtLevel=1").option(options.split(" ", -1)));
   }
 
   /** A JVM that writes an archive when it ends; the option has {@code %s} for its folder. */
   private static Trial archiving(String name, Path jdk, String option) {
     return Trial.of(name)
         .withJvmDefaults()
-        .change(
-            (command, folder) ->
-                command.on(jdk).option(Archives.LET).option(option.formatted(folder)))
+        .change((command, folder) ->
+            command.on(jdk).option(Archives.LET).option(option.formatted(folder)))
         .withEmptyAgentInControl()
         .archivesItsClasses()
         .expect(ExpectedOutput.dependsOnTheJvm());

@@ -95,21 +95,19 @@ class LedgerFaultsIT extends Family {
     faults.add(
         Trial.of("the ledger is deleted while the host runs")
             .with("ledger", folder -> folder + "/ledger.json")
-            .whileRunning(
-                (host, receiver, folder) -> {
-                  receiver.awaitAny();
-                  Files.deleteIfExists(folder.resolve("ledger.json"));
-                }));
+            .whileRunning((host, receiver, folder) -> {
+              receiver.awaitAny();
+              Files.deleteIfExists(folder.resolve("ledger.json"));
+            }));
     faults.add(
         Trial.of("the folder of the ledger is moved while the host runs")
             .with(
                 "ledger",
                 folder -> Files.createDirectory(folder.resolve("kept")).resolve("ledger.json"))
-            .whileRunning(
-                (host, receiver, folder) -> {
-                  receiver.awaitAny();
-                  Files.move(folder.resolve("kept"), folder.resolve("gone"));
-                })
+            .whileRunning((host, receiver, folder) -> {
+              receiver.awaitAny();
+              Files.move(folder.resolve("kept"), folder.resolve("gone"));
+            })
             .expect(ExpectedOutput.sendsOrStaysOff()));
     faults.add(
         Trial.of("the ledger is locked by another process")

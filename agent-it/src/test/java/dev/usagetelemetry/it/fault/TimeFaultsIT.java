@@ -44,23 +44,21 @@ class TimeFaultsIT extends Family {
     }
     faults.add(
         Trial.of("the host is paused while a report is due")
-            .whileRunning(
-                (host, receiver, folder) -> {
-                  receiver.awaitAny();
-                  host.signal("SIGSTOP");
-                  Wait.pause(Duration.ofSeconds(2));
-                  host.signal("SIGCONT");
-                })
+            .whileRunning((host, receiver, folder) -> {
+              receiver.awaitAny();
+              host.signal("SIGSTOP");
+              Wait.pause(Duration.ofSeconds(2));
+              host.signal("SIGCONT");
+            })
             .expect(ExpectedOutput.sends().mayLeaveOut()));
     faults.add(
         Trial.of("the host is paused before its first report")
             .with("first-report", "PT1.5S")
-            .whileRunning(
-                (host, receiver, folder) -> {
-                  host.signal("SIGSTOP");
-                  Wait.pause(Duration.ofSeconds(3));
-                  host.signal("SIGCONT");
-                }));
+            .whileRunning((host, receiver, folder) -> {
+              host.signal("SIGSTOP");
+              Wait.pause(Duration.ofSeconds(3));
+              host.signal("SIGCONT");
+            }));
     return faults;
   }
 
@@ -70,18 +68,16 @@ class TimeFaultsIT extends Family {
    */
   private static Trial setWhileRunning(String how, String to) {
     return Trial.of(how)
-        .change(
-            (command, folder) -> {
-              var file = Files.writeString(folder.resolve("clock"), "+0");
-              command.variable("FAKETIME_TIMESTAMP_FILE", file.toString());
-              command.variable("FAKETIME_NO_CACHE", "1");
-              preload(command);
-            })
-        .whileRunning(
-            (host, receiver, folder) -> {
-              receiver.awaitAny();
-              Files.writeString(folder.resolve("clock"), to);
-            });
+        .change((command, folder) -> {
+          var file = Files.writeString(folder.resolve("clock"), "+0");
+          command.variable("FAKETIME_TIMESTAMP_FILE", file.toString());
+          command.variable("FAKETIME_NO_CACHE", "1");
+          preload(command);
+        })
+        .whileRunning((host, receiver, folder) -> {
+          receiver.awaitAny();
+          Files.writeString(folder.resolve("clock"), to);
+        });
   }
 
   private static CommandChange clock(String clock) {

@@ -98,10 +98,9 @@ public final class CollectorJar implements AutoCloseable {
   public void awaitMessages(int messages) {
     Wait.patiently("messages in the collector")
         .pollInterval(200, MILLISECONDS)
-        .until(
-            () ->
-                STORED.matcher(get("metrics")).results().mapToInt(CollectorJar::count).sum()
-                    >= messages);
+        .until(() ->
+            STORED.matcher(get("metrics")).results().mapToInt(CollectorJar::count).sum()
+                >= messages);
   }
 
   private static int count(MatchResult stored) {

@@ -73,9 +73,10 @@ class BadDaysIT {
 
     String body() {
       return """
-          {"version":"%s","uptime":"3.01:00:00.%07d","countedFor":"01:00:00.0000001","receipt":"%s",\
-          "cluster":{"nodeId":"%s"},"transactions":{"Commit":%s},"environment":{"totalMemory":4096},\
-          "requests":{"deprecatedVersion":%s}}"""
+      {"version":"%s","uptime":"3.01:00:00.%07d","countedFor":"01:00:00.0000001","receipt":"%s",\
+      "cluster":{"nodeId":"%s"},"transactions":{"Commit":%s},"environment":{"totalMemory":4096},\
+      "requests":{"deprecatedVersion":%s}}\
+      """
           .formatted(version(), number + 1, receipt(), id(), 1L << number, number % 5 == 0);
     }
   }
@@ -317,12 +318,11 @@ class BadDaysIT {
     awaitRead();
     stopStores();
     var truth = new TreeMap<String, List<Sent>>();
-    expected.forEach(
-        each ->
-            truth
-                .computeIfAbsent(
-                    each.day() + " " + each.id() + " " + each.service(), none -> new ArrayList<>())
-                .add(each));
+    expected.forEach(each ->
+        truth
+            .computeIfAbsent(
+                each.day() + " " + each.id() + " " + each.service(), none -> new ArrayList<>())
+            .add(each));
     var sql =
         "SELECT concat_ws(' ', day, node, _service, \"transactions.Commit\", \"requests.deprecatedVersion\") FROM kafka";
     var rows =
@@ -333,15 +333,12 @@ class BadDaysIT {
         .as("after %s", story)
         .containsExactlyInAnyOrderElementsOf(
             truth.entrySet().stream()
-                .map(
-                    row ->
-                        "%s %s %s"
-                            .formatted(
-                                row.getKey(),
-                                row.getValue().stream()
-                                    .mapToLong(each -> 1L << each.number())
-                                    .sum(),
-                                row.getValue().stream().anyMatch(each -> each.number() % 5 == 0)))
+                .map(row ->
+                    "%s %s %s"
+                        .formatted(
+                            row.getKey(),
+                            row.getValue().stream().mapToLong(each -> 1L << each.number()).sum(),
+                            row.getValue().stream().anyMatch(each -> each.number() % 5 == 0)))
                 .toList());
 
     var hits = JsonMapper.shared().readTree(search.documents()).at("/hits/hits");

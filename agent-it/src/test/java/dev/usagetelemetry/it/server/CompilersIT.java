@@ -162,10 +162,10 @@ class CompilersIT {
 
   private static String profile(List<Row> rows) {
     return """
-        { "id": "calls", "product": "Calls",
-          "capture": { "server": { "on": "exit of demo.Calls.started()", "means": "started" }, %s },
-          "message": { "calls": { %s } } }
-        """
+    { "id": "calls", "product": "Calls",
+      "capture": { "server": { "on": "exit of demo.Calls.started()", "means": "started" }, %s },
+      "message": { "calls": { %s } } }
+    """
         .formatted(
             each(rows, "\"%s\": { \"on\": \"%s\", \"keep\": \"count\" }"),
             each(rows, "\"%1$s\": { \"count\": \"%1$s\" }"));

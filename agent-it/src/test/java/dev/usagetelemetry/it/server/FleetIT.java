@@ -123,10 +123,9 @@ class FleetIT {
         .filteredOn(line -> line.startsWith("telemetry_messages_total{") && !line.endsWith(" 0.0"))
         .containsExactlyInAnyOrderElementsOf(
             expected.entrySet().stream()
-                .map(
-                    each ->
-                        "telemetry_messages_total{product=\"%s\"} %s.0"
-                            .formatted(each.getKey(), each.getValue()))
+                .map(each ->
+                    "telemetry_messages_total{product=\"%s\"} %s.0"
+                        .formatted(each.getKey(), each.getValue()))
                 .toList());
     // For whoever wants to look at it.
     Files.writeString(Built.target().resolve("fleet.html"), guide.get(""));

@@ -145,12 +145,11 @@ class HazelcastExampleIT {
 
   /** Hazelcast's opened and closed connections are those since its last report: its last day. */
   private static void compareClients(Comparison comparison) {
-    CLIENTS.forEach(
-        (field, token) ->
-            comparison
-                .tallied(field, "/clients", token)
-                .summed(field + "co", "/opened/" + token)
-                .summed(field + "cc", "/closed/" + token));
+    CLIENTS.forEach((field, token) ->
+        comparison
+            .tallied(field, "/clients", token)
+            .summed(field + "co", "/opened/" + token)
+            .summed(field + "cc", "/closed/" + token));
     comparison
         .matches(
             "cjvcv",

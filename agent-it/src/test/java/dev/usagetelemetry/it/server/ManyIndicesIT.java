@@ -116,13 +116,12 @@ class ManyIndicesIT {
   private static List<String> messages(WholeOpenSearch search) throws Exception {
     return JsonMapper.shared().readTree(search.documents()).findValues("_source").stream()
         .filter(document -> !document.isEmpty())
-        .map(
-            document ->
-                String.join(
-                    " ",
-                    document.path("product").asString(),
-                    document.at("/message/version").asString(),
-                    document.at("/message/environment/totalMemory").asString("none")))
+        .map(document ->
+            String.join(
+                " ",
+                document.path("product").asString(),
+                document.at("/message/version").asString(),
+                document.at("/message/environment/totalMemory").asString("none")))
         .toList();
   }
 

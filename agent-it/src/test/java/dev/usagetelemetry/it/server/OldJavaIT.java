@@ -51,9 +51,8 @@ class OldJavaIT {
       var names =
           files
               .filter(Files::isRegularFile)
-              .map(
-                  file ->
-                      folder.relativize(file).toString().replace(".class", "").replace('/', '.'))
+              .map(file ->
+                  folder.relativize(file).toString().replace(".class", "").replace('/', '.'))
               .filter(name -> !name.startsWith("java."))
               .filter(name -> run.feature() > 8 || !name.endsWith(".RealModules"))
               .toArray(String[]::new);

@@ -65,9 +65,8 @@ class ReleasesThroughBackendsIT {
       try (var files = CollectorJar.startStore(folder, topic, schemas[0]);
           var documents = search.startStore(topic)) {
         Wait.until(() -> clients.isRead("telemetry", "usage-telemetry-store"));
-        Wait.until(
-            () ->
-                !documents.isAlive() || clients.isRead("telemetry", "usage-telemetry-opensearch"));
+        Wait.until(() ->
+            !documents.isAlive() || clients.isRead("telemetry", "usage-telemetry-opensearch"));
         assertThat(List.of(engine, broker, documents))
             .as(documents.err())
             .allMatch(JavaProcess::isAlive);
@@ -103,10 +102,9 @@ class ReleasesThroughBackendsIT {
   /** The column of an earlier type has an ending. */
   private static void requireIn(JsonNode row, String name, JsonNode value) {
     if (row.propertyStream()
-        .noneMatch(
-            column ->
-                column.getKey().replaceAll("_[^.]*", "").equals(name)
-                    && column.getValue().equals(value))) {
+        .noneMatch(column ->
+            column.getKey().replaceAll("_[^.]*", "").equals(name)
+                && column.getValue().equals(value))) {
       assertThat(value.isObject()).as("%s is %s in %s", name, value, row).isTrue();
       value.forEachEntry((key, inner) -> requireIn(row, name + "." + key, inner));
     }

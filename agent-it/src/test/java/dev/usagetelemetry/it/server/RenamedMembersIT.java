@@ -70,10 +70,9 @@ class RenamedMembersIT {
     }
     // Enums declare values(), but the profile calls that of a map.
     members.remove("values");
-    members.removeIf(
-        name ->
-            !profile.matches(
-                "(?s).*(\\.\\Q%1$s\\E\\b|['\"](?=[A-Z_]{3})\\Q%1$s\\E['\"]).*".formatted(name)));
+    members.removeIf(name ->
+        !profile.matches(
+            "(?s).*(\\.\\Q%1$s\\E\\b|['\"](?=[A-Z_]{3})\\Q%1$s\\E['\"]).*".formatted(name)));
 
     assertThat(members).contains("onStop", "register", "isStandard", "CATCHING_UP");
     for (var member : members) {

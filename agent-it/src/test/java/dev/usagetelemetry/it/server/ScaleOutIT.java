@@ -134,10 +134,8 @@ class ScaleOutIT {
   private void send(CollectorJar first, CollectorJar second) {
     for (var sent = 0; sent < AT_A_TIME; sent++) {
       var message = messageOfANewNode();
-      Wait.until(
-          () ->
-              List.of(first, second).stream()
-                  .anyMatch(intake -> intake.post("kafka", message) == 204));
+      Wait.until(() ->
+          List.of(first, second).stream().anyMatch(intake -> intake.post("kafka", message) == 204));
       nodes++;
       if (sent % 8 == 0) {
         // Repeats a message: the last one of a day counts, and each node only once.

@@ -189,17 +189,16 @@ class SecuredTopicIT {
   }
 
   private static void awaitRead(Admin admin) {
-    Wait.until(
-        () ->
-            admin
-                    .listConsumerGroupOffsets(GROUP)
-                    .partitionsToOffsetAndMetadata()
-                    .get()
-                    .values()
-                    .stream()
-                    .mapToLong(position -> position.offset())
-                    .sum()
-                == 3);
+    Wait.until(() ->
+        admin
+                .listConsumerGroupOffsets(GROUP)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .values()
+                .stream()
+                .mapToLong(position -> position.offset())
+                .sum()
+            == 3);
   }
 
   private static Map<String, Object> client(Kafka kafka, Path keys, String mechanism, String user) {

@@ -51,10 +51,9 @@ class TopicDefaultsIT {
       throws Exception {
     try (var first = CollectorJar.startStore(directory.resolve("first"), topic)) {
       try (var second = CollectorJar.startStore(directory.resolve("second"), topic)) {
-        Wait.until(
-            () ->
-                Stream.of(first, second)
-                    .allMatch(store -> store.log().contains("give each store its own --group")));
+        Wait.until(() ->
+            Stream.of(first, second)
+                .allMatch(store -> store.log().contains("give each store its own --group")));
         for (var node = 0; node < NODES; node++) {
           assertThat(intake.post("kafka", messageOfANewNode())).isEqualTo(204);
         }
@@ -62,10 +61,9 @@ class TopicDefaultsIT {
       }
       try (var second =
           CollectorJar.startStore(directory.resolve("second"), topic, "--group=second")) {
-        Wait.until(
-            () ->
-                clients.isRead("telemetry", "usage-telemetry-store")
-                    && clients.isRead("telemetry", "second"));
+        Wait.until(() ->
+            clients.isRead("telemetry", "usage-telemetry-store")
+                && clients.isRead("telemetry", "second"));
         for (var store : List.of(first, second)) {
           assertThat(store.publishedNodes()).isEqualTo(NODES);
         }

@@ -187,10 +187,9 @@ class WarsIT {
 
     tomcat.undeploy("tidy");
     await("2.0.206stopped");
-    receiver.awaitNext(
-        message ->
-            message.at("/components/h2").asString("").equals("2.4.240")
-                && !message.at("/components").has("h2Copy2"));
+    receiver.awaitNext(message ->
+        message.at("/components/h2").asString("").equals("2.4.240")
+            && !message.at("/components").has("h2Copy2"));
 
     tomcat.undeploy("leaky");
     receiver.awaitNext("{components: {h2: '0.0.0'}}");

@@ -166,11 +166,8 @@ class WatchedStoreIT {
   private List<String> firing() throws Exception {
     return ask("ALERTS{alertstate='firing'}")
         .valueStream()
-        .map(
-            each ->
-                each.at("/metric/alertname").asString()
-                    + " "
-                    + each.at("/metric/instance").asString())
+        .map(each ->
+            each.at("/metric/alertname").asString() + " " + each.at("/metric/instance").asString())
         .toList();
   }
 

@@ -98,11 +98,10 @@ public final class OptOutTrials {
     for (var shop : shops) {
       var folder = Files.createTempDirectory(directory, "build");
       var built =
-          builds.submit(
-              () -> {
-                shop.build(folder);
-                return shop;
-              });
+          builds.submit(() -> {
+            shop.build(folder);
+            return shop;
+          });
       var sources = new ArrayList<>(shop.sources());
       Collections.shuffle(sources, random);
       var control = new Setup();

@@ -160,10 +160,9 @@ public final class LiveDeployments {
     return deployment.hasStarted()
         && deployment.loader() != null
         && deployment.starts.stream()
-            .allMatch(
-                slot ->
-                    deployment.captures.get(slot) instanceof SetCapture set
-                        && set.objects.wasEmptied());
+            .allMatch(slot ->
+                deployment.captures.get(slot) instanceof SetCapture set
+                    && set.objects.wasEmptied());
   }
 
   /** Returns whether a deployment has started a server that may still be open. */

@@ -37,10 +37,8 @@ final class DeploymentReaders {
     return message.skipsEndedWars()
         && (object != null || ofJvm.captured.isGone(name))
         && deployments.stream()
-            .noneMatch(
-                deployment ->
-                    !deployment.captured.hasEnded(name)
-                        && deployment.captured.peek(name) == object);
+            .noneMatch(deployment ->
+                !deployment.captured.hasEnded(name) && deployment.captured.peek(name) == object);
   }
 
   List<Readings> of(Field field) {
@@ -61,11 +59,9 @@ final class DeploymentReaders {
     var distinct = new ArrayList<Readings>();
     for (var deployment : deployments) {
       if (distinct.stream()
-          .noneMatch(
-              other ->
-                  names.stream()
-                      .allMatch(
-                          name -> deployment.captured.peek(name) == other.captured.peek(name)))) {
+          .noneMatch(other ->
+              names.stream()
+                  .allMatch(name -> deployment.captured.peek(name) == other.captured.peek(name)))) {
         distinct.add(deployment);
       }
     }

@@ -194,12 +194,11 @@ public final class Watcher implements AwakeAgent {
 
   @Override
   public void reportIfWorker(long startNanos) {
-    Privileged.perform(
-        () -> {
-          if (receiver.isWorker() && defineDispatcher()) {
-            receiver.workerRuns(startNanos);
-          }
-        });
+    Privileged.perform(() -> {
+      if (receiver.isWorker() && defineDispatcher()) {
+        receiver.workerRuns(startNanos);
+      }
+    });
   }
 
   /**

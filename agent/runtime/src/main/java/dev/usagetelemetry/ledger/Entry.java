@@ -82,49 +82,48 @@ public record Entry(
    * @param before the {@link #hash} of the previous line
    */
   String line(long number, String before) {
-    return MessageJson.written(
-        json -> {
-          json.writeStartObject();
-          json.writeNumberProperty("n", number);
-          json.writeStringProperty("time", time.truncatedTo(ChronoUnit.SECONDS).toString());
-          json.writeStringProperty("id", id.toString());
-          json.writeStringProperty("profile", profile);
-          if (message != null) {
-            json.writeNumberProperty("format", FORMAT);
-            json.writeName("message");
-            json.writeRawValue(message);
-          }
-          if (!leftOut.isEmpty()) {
-            json.writeObjectPropertyStart("leftOut");
-            leftOut.forEach(json::writeStringProperty);
-            json.writeEndObject();
-          }
-          if (outcome != null) {
-            json.writeStringProperty("outcome", outcome.toString());
-            json.writeStringProperty("delivery", DeliveryStatus.of(outcome).toString());
-          }
-          if (evidence != null) {
-            json.writeStringProperty("consent", evidence.consent());
-            json.writeStringProperty("fields", evidence.fields());
-            json.writeStringProperty("endpoint", evidence.endpoint());
-            json.writeStringProperty("service", evidence.service());
-            if (!evidence.allowedEndpoints().isEmpty()) {
-              json.writeArrayPropertyStart("allowedEndpoints");
-              evidence.allowedEndpoints().forEach(json::writeString);
-              json.writeEndArray();
-            }
-            json.writeArrayPropertyStart("optOuts");
-            evidence.optOuts().forEach(json::writeString);
-            json.writeEndArray();
-          }
-          if (!notices.isEmpty()) {
-            json.writeArrayPropertyStart("notices");
-            notices.forEach(json::writeString);
-            json.writeEndArray();
-          }
-          json.writeStringProperty("before", before);
-          json.writeEndObject();
-        });
+    return MessageJson.written(json -> {
+      json.writeStartObject();
+      json.writeNumberProperty("n", number);
+      json.writeStringProperty("time", time.truncatedTo(ChronoUnit.SECONDS).toString());
+      json.writeStringProperty("id", id.toString());
+      json.writeStringProperty("profile", profile);
+      if (message != null) {
+        json.writeNumberProperty("format", FORMAT);
+        json.writeName("message");
+        json.writeRawValue(message);
+      }
+      if (!leftOut.isEmpty()) {
+        json.writeObjectPropertyStart("leftOut");
+        leftOut.forEach(json::writeStringProperty);
+        json.writeEndObject();
+      }
+      if (outcome != null) {
+        json.writeStringProperty("outcome", outcome.toString());
+        json.writeStringProperty("delivery", DeliveryStatus.of(outcome).toString());
+      }
+      if (evidence != null) {
+        json.writeStringProperty("consent", evidence.consent());
+        json.writeStringProperty("fields", evidence.fields());
+        json.writeStringProperty("endpoint", evidence.endpoint());
+        json.writeStringProperty("service", evidence.service());
+        if (!evidence.allowedEndpoints().isEmpty()) {
+          json.writeArrayPropertyStart("allowedEndpoints");
+          evidence.allowedEndpoints().forEach(json::writeString);
+          json.writeEndArray();
+        }
+        json.writeArrayPropertyStart("optOuts");
+        evidence.optOuts().forEach(json::writeString);
+        json.writeEndArray();
+      }
+      if (!notices.isEmpty()) {
+        json.writeArrayPropertyStart("notices");
+        notices.forEach(json::writeString);
+        json.writeEndArray();
+      }
+      json.writeStringProperty("before", before);
+      json.writeEndObject();
+    });
   }
 
   static String quoted(String value) {

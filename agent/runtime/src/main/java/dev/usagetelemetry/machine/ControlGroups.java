@@ -96,10 +96,9 @@ public final class ControlGroups {
   boolean haveAWeight() {
     try {
       return folders("cpu", true).stream()
-          .anyMatch(
-              group ->
-                  !List.of("", "1024").contains(text(group, "cpu.shares"))
-                      || !List.of("", "100").contains(text(group, "cpu.weight")));
+          .anyMatch(group ->
+              !List.of("", "1024").contains(text(group, "cpu.shares"))
+                  || !List.of("", "100").contains(text(group, "cpu.weight")));
     } catch (IOException | RuntimeException unknown) {
       return false;
     }

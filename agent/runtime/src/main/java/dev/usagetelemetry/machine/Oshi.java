@@ -80,15 +80,14 @@ public final class Oshi {
    * #NO_LIMIT} if that is unknown.
    */
   static long allowedProcessors() {
-    return limit(
-        () -> {
-          var status = FileUtil.getKeyValueMapFromFile(ProcPath.PROC + "/self/status", ":");
-          // Take the smaller list, since the allowed processors may include some that are offline
-          // or not plugged in yet.
-          return Math.min(
-              size(status.getOrDefault("Cpus_allowed_list", "")),
-              size(FileUtil.getStringFromFile(SysPath.CPU + "online")));
-        });
+    return limit(() -> {
+      var status = FileUtil.getKeyValueMapFromFile(ProcPath.PROC + "/self/status", ":");
+      // Take the smaller list, since the allowed processors may include some that are offline
+      // or not plugged in yet.
+      return Math.min(
+          size(status.getOrDefault("Cpus_allowed_list", "")),
+          size(FileUtil.getStringFromFile(SysPath.CPU + "online")));
+    });
   }
 
   private static long size(String list) {

@@ -169,11 +169,10 @@ public final class NoticeBoard {
     var isComplete =
         all.stream().noneMatch(Assessment::hasUncheckedLibraries)
             && each.stream()
-                .allMatch(
-                    exposure ->
-                        exposure instanceof Exposure.Affected affected
-                            ? affected.isComplete()
-                            : exposure == Exposure.NoFinding.CLEAR);
+                .allMatch(exposure ->
+                    exposure instanceof Exposure.Affected affected
+                        ? affected.isComplete()
+                        : exposure == Exposure.NoFinding.CLEAR);
     if (advisories.isEmpty()) {
       return isComplete ? Exposure.NoFinding.CLEAR : Exposure.NoFinding.NOT_CHECKED;
     }

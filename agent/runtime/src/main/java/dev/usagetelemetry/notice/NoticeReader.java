@@ -189,10 +189,8 @@ public final class NoticeReader {
     var id = values.getOrDefault("id", "");
     var severity = Severity.of(values.getOrDefault("severity", ""));
     return Optional.ofNullable(ranges)
-        .map(
-            all ->
-                new Advisory(
-                    ID.matcher(id).matches() ? id : "", severity, all, List.copyOf(packages)));
+        .map(all ->
+            new Advisory(ID.matcher(id).matches() ? id : "", severity, all, List.copyOf(packages)));
   }
 
   /**

@@ -93,8 +93,7 @@ public record Standing(Exposure exposure, Support support, @Nullable PlacedVersi
 
   private Optional<LogText> aboutRelease(RunningVersion running) {
     return Optional.ofNullable(newer)
-        .map(
-            latest ->
-                LogLine.NEWER_RELEASE.with(running.name(), latest.toString(), running.version()));
+        .map(latest ->
+            LogLine.NEWER_RELEASE.with(running.name(), latest.toString(), running.version()));
   }
 }

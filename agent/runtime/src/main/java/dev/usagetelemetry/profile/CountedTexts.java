@@ -18,11 +18,10 @@ final class CountedTexts {
 
   static List<Hook> addTo(List<Hook> hooks, Map<String, Profile.Entry> message) {
     return hooks.stream()
-        .map(
-            hook ->
-                hook.counts() && hook.label().isEmpty()
-                    ? hook.counting(textsOf(hook.slot(), message))
-                    : hook)
+        .map(hook ->
+            hook.counts() && hook.label().isEmpty()
+                ? hook.counting(textsOf(hook.slot(), message))
+                : hook)
         .toList();
   }
 

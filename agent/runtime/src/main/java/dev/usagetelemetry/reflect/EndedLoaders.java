@@ -32,9 +32,8 @@ public final class EndedLoaders {
   public static ManyValues without(ManyValues objects) {
     var haveEnded = new IdentityHashMap<@Nullable ClassLoader, Boolean>();
     var others = new ArrayList<>(objects.items());
-    others.removeIf(
-        object ->
-            haveEnded.computeIfAbsent(object.getClass().getClassLoader(), EndedLoaders::includes));
+    others.removeIf(object ->
+        haveEnded.computeIfAbsent(object.getClass().getClassLoader(), EndedLoaders::includes));
     return new ManyValues(others);
   }
 

@@ -129,10 +129,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
   public Optional<? extends MessagePart> versionTally(MessagePart.VersionTally part) {
     var counts = new TreeMap<String, Long>();
     part.counts()
-        .forEach(
-            (text, count) ->
-                shortened(text)
-                    .ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
+        .forEach((text, count) ->
+            shortened(text).ifPresent(version -> counts.merge(version.text(), count, Long::sum)));
     counts.replaceAll((version, count) -> roundDown(count));
     return Optional.of(new MessagePart.VersionTally(counts));
   }
@@ -141,9 +139,8 @@ final class Coarse implements MessagePart.Visitor<Optional<? extends MessagePart
   public Optional<? extends MessagePart> versions(MessagePart.Versions part) {
     var versions = new TreeMap<String, Value.Version>();
     part.versions()
-        .forEach(
-            (name, exact) ->
-                versions.put(name, releaseOrBuild(exact).orElse(Value.Version.UNKNOWN)));
+        .forEach((name, exact) ->
+            versions.put(name, releaseOrBuild(exact).orElse(Value.Version.UNKNOWN)));
     return Optional.of(new MessagePart.Versions(versions));
   }
 

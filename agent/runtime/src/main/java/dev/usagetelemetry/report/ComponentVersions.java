@@ -61,26 +61,25 @@ final class ComponentVersions {
    */
   Map<String, Callable<PartResult>> readings(Supplier<Pseudonyms> pseudonyms, boolean explains) {
     var all = new LinkedHashMap<String, Callable<PartResult>>();
-    deployments.forEach(
-        (key, ofProduct) -> {
-          for (var at = 0; at < ofProduct.size(); at++) {
-            var name = nameOfReading(key, at);
-            var deployment = ofProduct.get(at);
-            if (!deployment.hasAbandonedServer()
-                && deployment.profile().message().get("version") instanceof Field field) {
-              all.put(
-                  name,
-                  () -> {
-                    var version = deployment.gate(pseudonyms).read(field);
-                    var isExplained = explains && version.isEmpty();
-                    return new PartResult(
-                        version,
-                        Map.of(),
-                        isExplained ? Map.of(name, deployment.whyAbsent(field)) : Map.of());
-                  });
-            }
-          }
-        });
+    deployments.forEach((key, ofProduct) -> {
+      for (var at = 0; at < ofProduct.size(); at++) {
+        var name = nameOfReading(key, at);
+        var deployment = ofProduct.get(at);
+        if (!deployment.hasAbandonedServer()
+            && deployment.profile().message().get("version") instanceof Field field) {
+          all.put(
+              name,
+              () -> {
+                var version = deployment.gate(pseudonyms).read(field);
+                var isExplained = explains && version.isEmpty();
+                return new PartResult(
+                    version,
+                    Map.of(),
+                    isExplained ? Map.of(name, deployment.whyAbsent(field)) : Map.of());
+              });
+        }
+      }
+    });
     return all;
   }
 
@@ -93,21 +92,20 @@ final class ComponentVersions {
   List<RunningVersion> gather(Map<String, MessagePart> parts) {
     var section = new TreeMap<String, Value>();
     var running = new ArrayList<RunningVersion>();
-    deployments.forEach(
-        (key, ofProduct) -> {
-          var read = new ArrayList<Value.Version>();
-          for (var at = 0; at < ofProduct.size(); at++) {
-            var version = parts.remove(nameOfReading(key, at));
-            // An agent that was there in time would have a version, and not the placeholder.
-            if (version != null || !ofProduct.get(at).isTooLate()) {
-              read.add(Value.Version.orUnknown(version));
-            }
-          }
-          var versions = oldestFirst(read);
-          put(key, versions, section);
-          var profile = ofProduct.get(0).profile();
-          versions.forEach(version -> running.add(RunningVersion.of(profile, version)));
-        });
+    deployments.forEach((key, ofProduct) -> {
+      var read = new ArrayList<Value.Version>();
+      for (var at = 0; at < ofProduct.size(); at++) {
+        var version = parts.remove(nameOfReading(key, at));
+        // An agent that was there in time would have a version, and not the placeholder.
+        if (version != null || !ofProduct.get(at).isTooLate()) {
+          read.add(Value.Version.orUnknown(version));
+        }
+      }
+      var versions = oldestFirst(read);
+      put(key, versions, section);
+      var profile = ofProduct.get(0).profile();
+      versions.forEach(version -> running.add(RunningVersion.of(profile, version)));
+    });
     parts.put(SECTION, new MessagePart.Section(section));
     return running;
   }

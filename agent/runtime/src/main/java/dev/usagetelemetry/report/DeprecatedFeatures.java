@@ -28,18 +28,17 @@ final class DeprecatedFeatures {
 
   static Map<String, Profile.Entry> marked(Map<String, Profile.Entry> entries) {
     var marked = new LinkedHashMap<String, Profile.Entry>();
-    entries.forEach(
-        (key, entry) -> {
-          if (entry instanceof Profile.Section section) {
-            var fields = new LinkedHashMap<>(section.fields());
-            fields.values().removeIf(field -> field.deprecations().isEmpty());
-            if (!fields.isEmpty()) {
-              marked.put(key, new Profile.Section(fields));
-            }
-          } else if (!((Field) entry).deprecations().isEmpty()) {
-            marked.put(key, entry);
-          }
-        });
+    entries.forEach((key, entry) -> {
+      if (entry instanceof Profile.Section section) {
+        var fields = new LinkedHashMap<>(section.fields());
+        fields.values().removeIf(field -> field.deprecations().isEmpty());
+        if (!fields.isEmpty()) {
+          marked.put(key, new Profile.Section(fields));
+        }
+      } else if (!((Field) entry).deprecations().isEmpty()) {
+        marked.put(key, entry);
+      }
+    });
     return marked;
   }
 }

@@ -24,13 +24,12 @@ public record Detail(Precision precision, Ids ids, String rotation, boolean hasR
   Map<String, String> removedFrom(Message exact) {
     var removed = new LinkedHashMap<String, String>();
     var unused =
-        exact.with(
-            (key, value) -> {
-              if (reduced(key, value) == null) {
-                removed.put(key, "the settings precision, privacy or ids remove it");
-              }
-              return value;
-            });
+        exact.with((key, value) -> {
+          if (reduced(key, value) == null) {
+            removed.put(key, "the settings precision, privacy or ids remove it");
+          }
+          return value;
+        });
     return removed;
   }
 

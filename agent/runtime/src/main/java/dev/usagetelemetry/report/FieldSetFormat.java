@@ -24,12 +24,11 @@ final class FieldSetFormat {
 
   static String write(Map<String, SentType> fields, String separator) {
     return fields.entrySet().stream()
-        .map(
-            field ->
-                field.getKey()
-                    + "="
-                    + code(field.getValue().type())
-                    + suffix(field.getValue().reduction()))
+        .map(field ->
+            field.getKey()
+                + "="
+                + code(field.getValue().type())
+                + suffix(field.getValue().reduction()))
         .collect(Collectors.joining(separator));
   }
 

@@ -153,13 +153,12 @@ final class Gate {
     Map<String, Long> counts = new TreeMap<>();
     texts
         .byText()
-        .forEach(
-            (text, count) -> {
-              var token = tokenFor(text, vocabulary);
-              if (token != null) {
-                counts.merge(token.name(), count, Long::sum);
-              }
-            });
+        .forEach((text, count) -> {
+          var token = tokenFor(text, vocabulary);
+          if (token != null) {
+            counts.merge(token.name(), count, Long::sum);
+          }
+        });
     if (texts.others() > 0 && vocabulary.otherwise() != null) {
       counts.merge(vocabulary.otherwise(), texts.others(), Long::sum);
     }

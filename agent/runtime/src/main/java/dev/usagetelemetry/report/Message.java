@@ -56,26 +56,24 @@ public record Message(Map<String, MessagePart> parts) {
 
   Message with(Change change) {
     var changed = new LinkedHashMap<String, MessagePart>();
-    parts.forEach(
-        (key, part) -> {
-          if (part instanceof MessagePart.Section section) {
-            var fields = new LinkedHashMap<String, Value>();
-            section
-                .fields()
-                .forEach(
-                    (name, value) -> {
-                      if (change.of(key + "." + name, value) instanceof Value other) {
-                        fields.put(name, other);
-                      }
-                    });
-            changed.put(key, new MessagePart.Section(fields));
-            return;
-          }
-          var other = change.of(key, part);
-          if (other != null) {
-            changed.put(key, other);
-          }
-        });
+    parts.forEach((key, part) -> {
+      if (part instanceof MessagePart.Section section) {
+        var fields = new LinkedHashMap<String, Value>();
+        section
+            .fields()
+            .forEach((name, value) -> {
+              if (change.of(key + "." + name, value) instanceof Value other) {
+                fields.put(name, other);
+              }
+            });
+        changed.put(key, new MessagePart.Section(fields));
+        return;
+      }
+      var other = change.of(key, part);
+      if (other != null) {
+        changed.put(key, other);
+      }
+    });
     return new Message(changed);
   }
 

@@ -134,11 +134,10 @@ public final class MessageJson {
 
     JsonGenerator object(Map<?, ? extends MessagePart> parts) {
       json.writeStartObject();
-      parts.forEach(
-          (key, part) -> {
-            json.writeName(key.toString());
-            part.accept(this);
-          });
+      parts.forEach((key, part) -> {
+        json.writeName(key.toString());
+        part.accept(this);
+      });
       return json.writeEndObject();
     }
 

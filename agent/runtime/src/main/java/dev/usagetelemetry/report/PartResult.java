@@ -38,20 +38,19 @@ record PartResult(
     var values = new LinkedHashMap<String, Value>();
     ((Profile.Section) entry)
         .fields()
-        .forEach(
-            (name, field) -> {
-              var of = key + "." + name;
-              try {
-                readField(of, field, gate, whyAbsent, absent)
-                    .ifPresent(value -> values.put(name, (Value) value));
-              } catch (Throwable failure) {
-                if (AgentThread.isCancelled()) {
-                  throw failure; // The whole section has timed out and gets discarded.
-                }
-                swallowed.note("reading " + of, failure);
-                leftOut.put(of, ReadingRunner.reason(failure));
-              }
-            });
+        .forEach((name, field) -> {
+          var of = key + "." + name;
+          try {
+            readField(of, field, gate, whyAbsent, absent)
+                .ifPresent(value -> values.put(name, (Value) value));
+          } catch (Throwable failure) {
+            if (AgentThread.isCancelled()) {
+              throw failure; // The whole section has timed out and gets discarded.
+            }
+            swallowed.note("reading " + of, failure);
+            leftOut.put(of, ReadingRunner.reason(failure));
+          }
+        });
     if (values.isEmpty() && whyAbsent != null) {
       absent.put(key, "none of its fields has a value");
     }

@@ -70,13 +70,11 @@ public record Report(
   public boolean hasFieldsOf(Hook hook, Profile profile) {
     var areInMessage = new HashSet<Boolean>();
     Profile.fieldsOf(profile.message())
-        .forEach(
-            (key, field) -> {
-              if (CaptureNames.in(field.source().expressions(), profile.lets())
-                  .contains(hook.slot())) {
-                areInMessage.add(MessagePart.ofField(key, message.parts()) != null);
-              }
-            });
+        .forEach((key, field) -> {
+          if (CaptureNames.in(field.source().expressions(), profile.lets()).contains(hook.slot())) {
+            areInMessage.add(MessagePart.ofField(key, message.parts()) != null);
+          }
+        });
     return areInMessage.contains(true) && (hook.counts() || !areInMessage.contains(false));
   }
 

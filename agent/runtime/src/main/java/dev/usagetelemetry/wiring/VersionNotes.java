@@ -41,10 +41,9 @@ final class VersionNotes {
     return context
         .settings()
         .version()
-        .filter(
-            given ->
-                !takesVersionSetting(header)
-                    || (assembler != null && assembler.version().differsFrom(given)))
+        .filter(given ->
+            !takesVersionSetting(header)
+                || (assembler != null && assembler.version().differsFrom(given)))
         .map(given -> LogLine.UNUSED_VERSION.with(header.product()));
   }
 

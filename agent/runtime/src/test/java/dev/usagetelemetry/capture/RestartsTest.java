@@ -117,11 +117,10 @@ class RestartsTest {
   void hooks_that_fire_again_list_no_classes_even_beside_a_plug_in() {
     var listings = new AtomicInteger();
     retention =
-        new Retention(
-            () -> {
-              listings.incrementAndGet();
-              return new Class<?>[] {ofPlugIn};
-            });
+        new Retention(() -> {
+          listings.incrementAndGet();
+          return new Class<?>[] {ofPlugIn};
+        });
     capture("server", new Object());
     assertThat(listings.getAndSet(0)).isPositive();
 

@@ -59,11 +59,10 @@ class WeakIdentitySetTest {
     set.add(kept);
     set.add(new Hostile());
     Wait.patiently()
-        .until(
-            () -> {
-              System.gc();
-              return set.liveElements().size() == 1;
-            });
+        .until(() -> {
+          System.gc();
+          return set.liveElements().size() == 1;
+        });
     assertThat(set.liveElements().get(0)).isSameAs(kept);
   }
 }

@@ -444,11 +444,10 @@ final class Questions {
 
   private Question aboutNodes() {
     var nodes =
-        Stream.generate(
-                () ->
-                    new Node(
-                        random.ints(2, 1, 4).boxed().toList(),
-                        List.of(this.<String>any("ssd", "edge", "offline"))))
+        Stream.generate(() ->
+                new Node(
+                    random.ints(2, 1, 4).boxed().toList(),
+                    List.of(this.<String>any("ssd", "edge", "offline"))))
             .limit(1 + random.nextInt(3))
             .toList();
     server.a = nodes;

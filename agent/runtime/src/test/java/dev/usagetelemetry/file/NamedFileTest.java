@@ -102,17 +102,16 @@ class NamedFileTest {
   void fully_reads_or_rejects_a_file_that_is_being_written() throws Exception {
     var growing = file("x");
     var writer =
-        new Thread(
-            () -> {
-              var end = System.nanoTime() + Duration.ofMillis(500).toNanos();
-              try (var out = new RandomAccessFile(growing.toFile(), "rw")) {
-                for (var length = 0; System.nanoTime() < end; length = (length + 1) % BOUND) {
-                  out.setLength(length);
-                }
-              } catch (IOException unwritable) {
-                throw new AssertionError(unwritable);
-              }
-            });
+        new Thread(() -> {
+          var end = System.nanoTime() + Duration.ofMillis(500).toNanos();
+          try (var out = new RandomAccessFile(growing.toFile(), "rw")) {
+            for (var length = 0; System.nanoTime() < end; length = (length + 1) % BOUND) {
+              out.setLength(length);
+            }
+          } catch (IOException unwritable) {
+            throw new AssertionError(unwritable);
+          }
+        });
     writer.start();
     while (writer.isAlive()) {
       try {

@@ -466,11 +466,10 @@ class LedgerTest {
     var files = new LedgerFiles(file(), full);
     var proof = new LedgerProof(files.mayHaveLostOlder());
     var faults = new ArrayList<String>();
-    files.read(
-        (line, name) -> {
-          proof.follow(line, name).ifPresent(fault -> faults.add(fault.toString()));
-          return true;
-        });
+    files.read((line, name) -> {
+      proof.follow(line, name).ifPresent(fault -> faults.add(fault.toString()));
+      return true;
+    });
     return faults.isEmpty() ? "" : faults.get(0);
   }
 

@@ -16,11 +16,10 @@ class BriefThreadLogTest {
   void writes_each_text_on_its_own_short_lived_thread() {
     List<Thread> writers = new ArrayList<>();
     var log =
-        new BriefThreadLog(
-            text -> {
-              writers.add(Thread.currentThread());
-              return Reach.LOG;
-            });
+        new BriefThreadLog(text -> {
+          writers.add(Thread.currentThread());
+          return Reach.LOG;
+        });
 
     assertThat(log.write("one")).isEqualTo(Reach.LOG);
     assertThat(log.write("two")).isEqualTo(Reach.LOG);

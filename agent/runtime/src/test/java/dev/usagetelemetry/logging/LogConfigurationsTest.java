@@ -52,7 +52,8 @@ class LogConfigurationsTest {
         "cluster": {
           "nodeState": "Leader"
         }
-      }""";
+      }\
+      """;
 
   private static final int SEEDS = 200;
 
@@ -126,12 +127,11 @@ class LogConfigurationsTest {
     var appenders =
         (Map<?, ?>) configuration.getClass().getMethod("getAppenders").invoke(configuration);
     var async = new TreeMap<Integer, Object>();
-    appenders.forEach(
-        (name, appender) -> {
-          if (appender.getClass().getSimpleName().equals("AsyncAppender")) {
-            async.put(Integer.valueOf(name.toString().substring(1)), appender);
-          }
-        });
+    appenders.forEach((name, appender) -> {
+      if (appender.getClass().getSimpleName().equals("AsyncAppender")) {
+        async.put(Integer.valueOf(name.toString().substring(1)), appender);
+      }
+    });
     for (var appender : async.values()) {
       appender.getClass().getMethod("stop").invoke(appender);
     }

@@ -73,9 +73,8 @@ class MethodNamesTest {
   void two_hundred_accessors_of_real_servers_read() throws Exception {
     assertThat(contentOf(getClass().getResource("/accessors.txt")).lines())
         .hasSize(200)
-        .noneMatch(
-            accessor ->
-                MethodNames.hasSideEffects(accessor.substring(accessor.indexOf('#') + 1), 0));
+        .noneMatch(accessor ->
+            MethodNames.hasSideEffects(accessor.substring(accessor.indexOf('#') + 1), 0));
   }
 
   @Test

@@ -148,17 +148,15 @@ class ProfileReaderTest {
   @Test
   void rejects_a_profile_that_premain_would_take_long_to_read() {
     var lets = IntStream.range(0, 201).mapToObj(i -> "\"a" + i + "\": \"server.a\"");
-    assertThatThrownBy(
-            () ->
-                ProfileReader.read(
-                    PROFILE.replace("\"let\": {", "\"let\": {" + lets.collect(joining(",")) + ",")))
+    assertThatThrownBy(() ->
+            ProfileReader.read(
+                PROFILE.replace("\"let\": {", "\"let\": {" + lets.collect(joining(",")) + ",")))
         .hasMessage("a profile has at most 200 lets");
     var hooks = IntStream.range(0, 201).mapToObj(i -> "\"exit of a.B.c" + i + "()\"");
-    assertThatThrownBy(
-            () ->
-                ProfileReader.read(
-                    PROFILE.replaceFirst(
-                        "\"on\": \"[^\"]*\"", "\"on\": [" + hooks.collect(joining(",")) + "]")))
+    assertThatThrownBy(() ->
+            ProfileReader.read(
+                PROFILE.replaceFirst(
+                    "\"on\": \"[^\"]*\"", "\"on\": [" + hooks.collect(joining(",")) + "]")))
         .hasMessage("a profile has at most 200 hooks");
   }
 

@@ -45,10 +45,9 @@ class ReadOnlyProfileTest {
 
   @Test
   void a_profile_cannot_read_the_agent() {
-    assertThatThrownBy(
-            () ->
-                ProfileReader.read(
-                    flag("static(dev.usagetelemetry.entry.Premain).ALL_ARGUMENTS exists")))
+    assertThatThrownBy(() ->
+            ProfileReader.read(
+                flag("static(dev.usagetelemetry.entry.Premain).ALL_ARGUMENTS exists")))
         .isInstanceOfSatisfying(
             ProfileException.class,
             problem -> assertThat(problem.messageIn("x.json")).startsWith("x.json:5: "));

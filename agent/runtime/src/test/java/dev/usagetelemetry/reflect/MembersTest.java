@@ -110,9 +110,8 @@ class MembersTest {
     assertThat(opened).containsExactly(type);
 
     var opening =
-        new Members(
-            inPackage ->
-                layer.addOpens(module, inPackage.getPackageName(), Members.class.getModule()));
+        new Members(inPackage ->
+            layer.addOpens(module, inPackage.getPackageName(), Members.class.getModule()));
     assertThat(opening.staticField(type, "state")).isEqualTo("up");
     assertThat(opening.callStatic(type, "secret")).isEqualTo(42);
   }

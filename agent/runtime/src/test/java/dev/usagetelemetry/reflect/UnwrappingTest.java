@@ -62,10 +62,9 @@ class UnwrappingTest {
     assertThat(open(CompletableFuture.failedFuture(new CancellationException()))).isNull();
 
     var failed =
-        new FutureTask<>(
-            () -> {
-              throw new IllegalStateException("on purpose");
-            });
+        new FutureTask<>(() -> {
+          throw new IllegalStateException("on purpose");
+        });
     failed.run();
     assertThat(open(failed)).isNull();
 

@@ -86,7 +86,8 @@ class CoarseTest {
                 "Running": 20
               },
               "offset": -50
-            }""");
+            }\
+            """);
   }
 
   @ParameterizedTest

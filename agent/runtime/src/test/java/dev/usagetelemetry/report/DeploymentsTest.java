@@ -37,22 +37,22 @@ class DeploymentsTest {
   private static final Profile PROFILE =
       OneServer.profile(
           """
-      "capture": {
-        "start": { "on": "exit of a.B.start()", "keep": "first", "means": "started" },
-        "stop": { "on": "entry of a.B.stop()", "means": "stopping" },
-        "bind": { "on": "exit of a.B.bind()", "keep": "all", "until": "entry of a.B.close()", "means": "started" },
-        "build": { "on": "construction of a.Options()", "keep": "settled" },
-        "use": { "on": "entry of a.B.use()" }
-      },
-      "message": {
-        "version": { "version": "start.version" },
-        "settled": { "number": ["build.number", "0"] },
-        "latest": { "number": "use.number" },
-        "moving": { "number": "build.getAge()" },
-        "ports": { "count": "count(bind) if build.number > 0" },
-            "positive": { "flag": "build.number > 0" }
-      }
-      """);
+          "capture": {
+            "start": { "on": "exit of a.B.start()", "keep": "first", "means": "started" },
+            "stop": { "on": "entry of a.B.stop()", "means": "stopping" },
+            "bind": { "on": "exit of a.B.bind()", "keep": "all", "until": "entry of a.B.close()", "means": "started" },
+            "build": { "on": "construction of a.Options()", "keep": "settled" },
+            "use": { "on": "entry of a.B.use()" }
+          },
+          "message": {
+            "version": { "version": "start.version" },
+            "settled": { "number": ["build.number", "0"] },
+            "latest": { "number": "use.number" },
+            "moving": { "number": "build.getAge()" },
+            "ports": { "count": "count(bind) if build.number > 0" },
+                "positive": { "flag": "build.number > 0" }
+          }
+          """);
 
   public static class Part {
     public final int number;
@@ -83,17 +83,17 @@ class DeploymentsTest {
   @CsvSource(
       textBlock =
           """
-      start1,                           1.0
-      start1 build2,                    1.0
-      start1 start2,                    withheld
-      start1 start2 stop1,              2.0
-      start1 start2 stop2,              1.0
-      start1 start2 stop2 start2,       withheld
-      start1 start2 stop1 stop2,        withheld
-      start1 start2 start2 stop2,       withheld
-      start1 start2 unload2,            1.0
-      start1 unload1,                   withheld
-      """)
+          start1,                           1.0
+          start1 build2,                    1.0
+          start1 start2,                    withheld
+          start1 start2 stop1,              2.0
+          start1 start2 stop2,              1.0
+          start1 start2 stop2 start2,       withheld
+          start1 start2 stop1 stop2,        withheld
+          start1 start2 start2 stop2,       withheld
+          start1 start2 unload2,            1.0
+          start1 unload1,                   withheld
+          """)
   void the_version_is_that_of_the_deployments_that_count(String events, String expected)
       throws Exception {
     after(events);
@@ -105,28 +105,28 @@ class DeploymentsTest {
   @CsvSource(
       textBlock =
           """
-      build1 start1 build2 start2,                withheld
-      build1 start1 build2 start2 stop2,          1
-      build1 start1 build2 start2 stop1,          2
-      build1 start1 build2 build2 unload2,        1
-      build1 start1 build1 build2 unload2,        withheld
-      build1 bind1 build2 bind2 close2,           1
-      build1 bind1 build2 bind2 bind2 close2,     withheld
-      build1 bind1 build2 bind2 drop2,            withheld
-      # A deployment borrows what it lacks, but not from a deployment that has ended.
-      build1 start1 start2,                       1
-      build1 start1 start2 stop1,                 withheld
-      # A hook in a shared class takes the objects of wars.
-      shared1 start1 shared2 start2,              withheld
-      shared1 start1 shared2 start2 stop1,        2
-      # One capture fires in two modules of one server.
-      module3 build1 start1,                      1
-      use2 module3 build1 start1,                 1
-      # A shared class signals the stop of a war.
-      module3 start1 end1 start2,                 3
-      # A restart reaches the capture of each deployment.
-      use2 build1 start1 stop1 build1 start1,     1
-      """)
+          build1 start1 build2 start2,                withheld
+          build1 start1 build2 start2 stop2,          1
+          build1 start1 build2 start2 stop1,          2
+          build1 start1 build2 build2 unload2,        1
+          build1 start1 build1 build2 unload2,        withheld
+          build1 bind1 build2 bind2 close2,           1
+          build1 bind1 build2 bind2 bind2 close2,     withheld
+          build1 bind1 build2 bind2 drop2,            withheld
+          # A deployment borrows what it lacks, but not from a deployment that has ended.
+          build1 start1 start2,                       1
+          build1 start1 start2 stop1,                 withheld
+          # A hook in a shared class takes the objects of wars.
+          shared1 start1 shared2 start2,              withheld
+          shared1 start1 shared2 start2 stop1,        2
+          # One capture fires in two modules of one server.
+          module3 build1 start1,                      1
+          use2 module3 build1 start1,                 1
+          # A shared class signals the stop of a war.
+          module3 start1 end1 start2,                 3
+          # A restart reaches the capture of each deployment.
+          use2 build1 start1 stop1 build1 start1,     1
+          """)
   void a_settled_field_is_that_of_the_deployments_that_count(String events, String expected)
       throws Exception {
     after(events);
@@ -168,17 +168,17 @@ class DeploymentsTest {
   @CsvSource(
       textBlock =
           """
-      # events,                            has a stopping hook, is abandoned
-      start1,                              true,  false
-      start1 remove1,                      true,  true
-      start1 remove1,                      false, false
-      start1 stop1 remove1,                true,  false
-      start1 remove1 start2 stop2,         true,  true
-      start1 remove1 start2 stop1,         true,  false
-      build1 remove1 start2,               true,  false
-      # A shared class signals the stop of a war.
-      start1 end1 remove1,                 true,  false
-      """)
+          # events,                            has a stopping hook, is abandoned
+          start1,                              true,  false
+          start1 remove1,                      true,  true
+          start1 remove1,                      false, false
+          start1 stop1 remove1,                true,  false
+          start1 remove1 start2 stop2,         true,  true
+          start1 remove1 start2 stop1,         true,  false
+          build1 remove1 start2,               true,  false
+          # A shared class signals the stop of a war.
+          start1 end1 remove1,                 true,  false
+          """)
   void a_single_server_of_a_removed_war_is_abandoned_until_it_stops(
       String events, boolean signalsStop, boolean isAbandoned) throws Exception {
     after(events);

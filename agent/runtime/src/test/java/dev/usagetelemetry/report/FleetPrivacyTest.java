@@ -71,10 +71,8 @@ class FleetPrivacyTest {
             precision + ", ids " + ids, shareThatStandsOut(fleet, detail(precision, ids)::of));
       }
     }
-    shares.forEach(
-        (mode, share) ->
-            System.out.printf(
-                "Of %,d servers in clusters, %s: %.1f %%%n", SERVERS, mode, 100 * share));
+    shares.forEach((mode, share) ->
+        System.out.printf("Of %,d servers in clusters, %s: %.1f %%%n", SERVERS, mode, 100 * share));
     assertThat(shares.get("STRICT")).isLessThan(0.05);
     assertThat(shares.get("COARSE, ids PROCESS")).isEqualTo(1);
     assertThat(shares.get("EXACT, ids NONE")).isGreaterThan(0.5);

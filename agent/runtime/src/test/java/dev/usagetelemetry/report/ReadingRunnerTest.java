@@ -67,11 +67,10 @@ class ReadingRunnerTest {
 
     // On a busy machine, the second reading may be late too.
     Wait.patiently()
-        .untilAsserted(
-            () -> {
-              leftOut.clear();
-              assertThat(collect(SHORT, LONG)).containsOnlyKeys("database");
-            });
+        .untilAsserted(() -> {
+          leftOut.clear();
+          assertThat(collect(SHORT, LONG)).containsOnlyKeys("database");
+        });
     assertThat(leftOut).containsExactly(Map.entry("cluster", "took too long"));
     assertThat(ended).succeedsWithin(LONG).as("interrupted").isEqualTo(false);
   }

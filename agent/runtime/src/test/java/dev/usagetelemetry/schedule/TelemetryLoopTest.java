@@ -642,14 +642,12 @@ class TelemetryLoopTest {
 
   @Test
   void an_exception_in_a_cycle_does_not_end_the_loop() {
-    mishaps.add(
-        () -> {
-          throw new IllegalStateException("secret");
-        });
-    mishaps.add(
-        () -> {
-          throw new NoClassDefFoundError("secret");
-        });
+    mishaps.add(() -> {
+      throw new IllegalStateException("secret");
+    });
+    mishaps.add(() -> {
+      throw new NoClassDefFoundError("secret");
+    });
 
     run(Duration.ofDays(3));
 
@@ -705,11 +703,10 @@ class TelemetryLoopTest {
 
   @Test
   void drops_only_the_report_during_which_the_server_has_restarted() {
-    mishaps.add(
-        () -> {
-          loop.serverStopped();
-          loop.serverStarted();
-        });
+    mishaps.add(() -> {
+      loop.serverStopped();
+      loop.serverStarted();
+    });
     run(Duration.ofHours(26));
 
     assertThat(sent).containsExactly(HOUR.plusDays(1));
@@ -782,10 +779,9 @@ class TelemetryLoopTest {
 
   @Test
   void a_failing_listener_does_not_stop_the_loop() {
-    troubles.add(
-        () -> {
-          throw new IllegalStateException("secret");
-        });
+    troubles.add(() -> {
+      throw new IllegalStateException("secret");
+    });
     run(Duration.ofHours(26));
 
     assertThat(sent).hasSize(2);

@@ -115,13 +115,12 @@ class PolicyFileTest {
   @Test
   void the_file_named_by_the_variable_must_exist() {
     assertThatExceptionOfType(BadSetting.class)
-        .isThrownBy(
-            () ->
-                PolicyFile.read(
-                    new File[] {folder.resolve("none").toFile()},
-                    folder.resolve("gone").toString(),
-                    notes,
-                    new ArrayList<>()))
+        .isThrownBy(() ->
+            PolicyFile.read(
+                new File[] {folder.resolve("none").toFile()},
+                folder.resolve("gone").toString(),
+                notes,
+                new ArrayList<>()))
         .withMessage("setting policy in the environment names a file that does not exist");
   }
 

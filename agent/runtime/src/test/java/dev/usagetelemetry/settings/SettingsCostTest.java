@@ -37,19 +37,18 @@ class SettingsCostTest {
     // How many classes the JDK needs for one call depends on its version and on the locale.
     assertThat(added).filteredOn(name -> name.startsWith("dev.")).hasSizeBetween(1, 12);
     assertThat(added)
-        .noneMatch(
-            name ->
-                name.startsWith("java.nio.file.")
-                    || name.startsWith("java.util.logging.")
-                    || name.startsWith("java.util.regex.")
-                    || name.startsWith("java.util.stream.")
-                    || name.startsWith("java.text.")
-                    || name.startsWith("java.time.")
-                    || name.startsWith("java.lang.invoke.")
-                    || name.startsWith("javax.management.")
-                    || name.startsWith("java.net.")
-                    || name.startsWith("java.security.")
-                    || name.equals("java.util.UUID"));
+        .noneMatch(name ->
+            name.startsWith("java.nio.file.")
+                || name.startsWith("java.util.logging.")
+                || name.startsWith("java.util.regex.")
+                || name.startsWith("java.util.stream.")
+                || name.startsWith("java.text.")
+                || name.startsWith("java.time.")
+                || name.startsWith("java.lang.invoke.")
+                || name.startsWith("javax.management.")
+                || name.startsWith("java.net.")
+                || name.startsWith("java.security.")
+                || name.equals("java.util.UUID"));
   }
 
   private static Set<String> loadedClasses(String... arguments) throws Exception {

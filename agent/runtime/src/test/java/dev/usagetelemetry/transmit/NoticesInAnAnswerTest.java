@@ -59,14 +59,13 @@ class NoticesInAnAnswerTest {
   @ValueSource(strings = {"", "Transfer-Encoding: chunked\r\n", "Content-Length: 99999999999\r\n"})
   void an_endless_answer_is_cut_off_and_the_message_counts_as_sent(String field) throws Exception {
     try (var endless =
-        new ScriptedServer(
-            socket -> {
-              ScriptedServer.readHead(socket.getInputStream());
-              ScriptedServer.write(socket, OK + field + "\r\n");
-              while (true) {
-                ScriptedServer.write(socket, "1000\r\n" + " ".repeat(0x1000) + "\r\n");
-              }
-            })) {
+        new ScriptedServer(socket -> {
+          ScriptedServer.readHead(socket.getInputStream());
+          ScriptedServer.write(socket, OK + field + "\r\n");
+          while (true) {
+            ScriptedServer.write(socket, "1000\r\n" + " ".repeat(0x1000) + "\r\n");
+          }
+        })) {
       assertThat(Sending.of(message(Format.JSON).askingForNotices()).to(endless.url()))
           .isEqualTo(WITHOUT_NOTICES);
       assertThat(endless.connections).hasSize(1);
@@ -77,12 +76,11 @@ class NoticesInAnAnswerTest {
   @Test
   void a_stalled_answer_ends_with_the_attempt_and_the_message_counts_as_sent() throws Exception {
     try (var stalled =
-        new ScriptedServer(
-            socket -> {
-              ScriptedServer.readHead(socket.getInputStream());
-              ScriptedServer.write(socket, OK + "\r\n" + NoticeResponse.TEXT.substring(0, 99));
-              socket.getInputStream().readAllBytes();
-            })) {
+        new ScriptedServer(socket -> {
+          ScriptedServer.readHead(socket.getInputStream());
+          ScriptedServer.write(socket, OK + "\r\n" + NoticeResponse.TEXT.substring(0, 99));
+          socket.getInputStream().readAllBytes();
+        })) {
       var asking = message(Format.JSON).askingForNotices();
       var briefly = new Sending(Sending.BRIEFLY.atMost(), Sending.NO_PROXY, new Tls(), asking);
       // On a busy machine, not even the status may come in that time.
@@ -95,11 +93,10 @@ class NoticesInAnAnswerTest {
   void a_person_fetches_them_with_nothing_but_the_products_id() throws Exception {
     var head = new CompletableFuture<String>();
     try (var server =
-        new ScriptedServer(
-            socket -> {
-              head.complete(ScriptedServer.readHead(socket.getInputStream()));
-              ScriptedServer.write(socket, OK + "\r\n" + NoticeResponse.TEXT);
-            })) {
+        new ScriptedServer(socket -> {
+          head.complete(ScriptedServer.readHead(socket.getInputStream()));
+          ScriptedServer.write(socket, OK + "\r\n" + NoticeResponse.TEXT);
+        })) {
       var outcome =
           Sending.MESSAGE
               .transmission()

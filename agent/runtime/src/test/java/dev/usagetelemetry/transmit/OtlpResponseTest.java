@@ -49,12 +49,11 @@ class OtlpResponseTest {
   @Test
   void a_body_that_never_comes_does_not_undo_the_status() throws Exception {
     try (var silent =
-        new ScriptedServer(
-            socket -> {
-              ScriptedServer.readHead(socket.getInputStream());
-              ScriptedServer.write(socket, ok("Content-Length: 100", "{"));
-              socket.getInputStream().readAllBytes();
-            })) {
+        new ScriptedServer(socket -> {
+          ScriptedServer.readHead(socket.getInputStream());
+          ScriptedServer.write(socket, ok("Content-Length: 100", "{"));
+          socket.getInputStream().readAllBytes();
+        })) {
       var briefly =
           new Sending(Sending.BRIEFLY.atMost(), RECORD.proxies(), RECORD.tls(), RECORD.payload());
       // On a busy machine, not even the status may come in that time.

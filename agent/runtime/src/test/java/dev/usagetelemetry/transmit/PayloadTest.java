@@ -46,21 +46,19 @@ class PayloadTest {
     var resource = request.getResourceLogs(0);
     assertThat(resource.getResource().getAttributesList())
         .singleElement()
-        .satisfies(
-            name -> {
-              assertThat(name.getKey()).isEqualTo("service.name");
-              assertThat(name.getValue().getStringValue()).isEqualTo("kafka");
-            });
+        .satisfies(name -> {
+          assertThat(name.getKey()).isEqualTo("service.name");
+          assertThat(name.getValue().getStringValue()).isEqualTo("kafka");
+        });
     var record = resource.getScopeLogs(0).getLogRecords(0);
     assertThat(record.getEventName()).isEqualTo("dev.usagetelemetry.message");
     assertThat(record.getTimeUnixNano()).isEqualTo(TIME.getEpochSecond() * 1_000_000_000L);
     assertThat(record.getAttributesList())
         .singleElement()
-        .satisfies(
-            uid -> {
-              assertThat(uid.getKey()).isEqualTo("log.record.uid");
-              assertThat(uid.getValue().getStringValue()).isEqualTo(payload.key().toString());
-            });
+        .satisfies(uid -> {
+          assertThat(uid.getKey()).isEqualTo("log.record.uid");
+          assertThat(uid.getValue().getStringValue()).isEqualTo(payload.key().toString());
+        });
     var json = JsonMapper.builder().enable(DeserializationFeature.USE_LONG_FOR_INTS).build();
     assertThat(value(record.getBody())).isEqualTo(json.readValue(MESSAGE, Object.class));
   }

@@ -149,14 +149,13 @@ class TransmissionOverTlsTest {
   private static List<String> hellosTo(String host) throws Exception {
     var hellos = new CopyOnWriteArrayList<String>();
     try (var proxy =
-        new ScriptedServer(
-            socket -> {
-              ScriptedServer.readHead(socket.getInputStream());
-              ScriptedServer.write(socket, OK);
-              var record = socket.getInputStream().readNBytes(5);
-              var length = (record[3] & 0xFF) << 8 | (record[4] & 0xFF);
-              hellos.add(new String(socket.getInputStream().readNBytes(length), ISO_8859_1));
-            })) {
+        new ScriptedServer(socket -> {
+          ScriptedServer.readHead(socket.getInputStream());
+          ScriptedServer.write(socket, OK);
+          var record = socket.getInputStream().readNBytes(5);
+          var length = (record[3] & 0xFF) << 8 | (record[4] & 0xFF);
+          hellos.add(new String(socket.getInputStream().readNBytes(length), ISO_8859_1));
+        })) {
       Sending.MESSAGE
           .through("https_proxy", "http://127.0.0.1:" + proxy.port())
           .to("https://" + host + "/");
@@ -195,17 +194,15 @@ class TransmissionOverTlsTest {
   /** A proxy and an endpoint in one: after the CONNECT, it acts as a TLS server. */
   private static ScriptedServer tunnel(String certificate, StringBuilder seen) throws Exception {
     var tls = TestTls.context(certificate).getSocketFactory();
-    return new ScriptedServer(
-        socket -> {
-          seen.append(ScriptedServer.readHead(socket.getInputStream()));
-          ScriptedServer.write(socket, OK);
-          try (var inside =
-              (SSLSocket) tls.createSocket(socket, "127.0.0.1", socket.getPort(), true)) {
-            inside.setUseClientMode(false);
-            ScriptedServer.readHead(inside.getInputStream());
-            ScriptedServer.write(inside, OK);
-          }
-        });
+    return new ScriptedServer(socket -> {
+      seen.append(ScriptedServer.readHead(socket.getInputStream()));
+      ScriptedServer.write(socket, OK);
+      try (var inside = (SSLSocket) tls.createSocket(socket, "127.0.0.1", socket.getPort(), true)) {
+        inside.setUseClientMode(false);
+        ScriptedServer.readHead(inside.getInputStream());
+        ScriptedServer.write(inside, OK);
+      }
+    });
   }
 
   private static void assertIsForAnotherHost(Outcome outcome) {

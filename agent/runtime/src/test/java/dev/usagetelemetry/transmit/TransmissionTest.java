@@ -35,12 +35,11 @@ class TransmissionTest {
     var head = new CompletableFuture<String>();
     var body = new CompletableFuture<byte[]>();
     try (var server =
-        new ScriptedServer(
-            socket -> {
-              head.complete(ScriptedServer.readHead(socket.getInputStream()));
-              body.complete(socket.getInputStream().readNBytes(json.length));
-              ScriptedServer.write(socket, "HTTP/1.1 204\r\n\r\n");
-            })) {
+        new ScriptedServer(socket -> {
+          head.complete(ScriptedServer.readHead(socket.getInputStream()));
+          body.complete(socket.getInputStream().readNBytes(json.length));
+          ScriptedServer.write(socket, "HTTP/1.1 204\r\n\r\n");
+        })) {
       var host = "127.0.0.1:" + server.port();
       assertThat(Sending.MESSAGE.to("http://" + host + path)).isEqualTo(DELIVERED);
       assertThat(head.join()).startsWith("POST " + posted + " HTTP/1.1\r\nHost: " + host + "\r\n");
@@ -152,13 +151,12 @@ class TransmissionTest {
   @Test
   void hears_an_answer_that_comes_before_the_endpoint_has_read_everything() throws Exception {
     try (var hasty =
-        new ScriptedServer(
-            socket -> {
-              ScriptedServer.readHead(socket.getInputStream());
-              ScriptedServer.write(socket, "HTTP/1.1 413 Content Too Large\r\n\r\n");
-              socket.shutdownInput();
-              Thread.sleep(1000);
-            })) {
+        new ScriptedServer(socket -> {
+          ScriptedServer.readHead(socket.getInputStream());
+          ScriptedServer.write(socket, "HTTP/1.1 413 Content Too Large\r\n\r\n");
+          socket.shutdownInput();
+          Thread.sleep(1000);
+        })) {
       assertThat(Sending.of(new Payload("x".repeat(32 << 20))).to(hasty.url()))
           .isEqualTo(Sending.failedForGood(Failure.of(Kind.STATUS, 413)));
     }

@@ -53,14 +53,13 @@ class UnreliableEndpointTest {
   void gives_up_if_the_response_is_too_slow() throws Exception {
     var status = "HTTP/1.1 200 OK and so on";
     try (var dripping =
-        new ScriptedServer(
-            socket -> {
-              for (var i = 0; !socket.isClosed(); i++) {
-                var c = i < status.length() ? status.charAt(i) : '.';
-                ScriptedServer.write(socket, Character.toString(c));
-                Thread.sleep(100);
-              }
-            })) {
+        new ScriptedServer(socket -> {
+          for (var i = 0; !socket.isClosed(); i++) {
+            var c = i < status.length() ? status.charAt(i) : '.';
+            ScriptedServer.write(socket, Character.toString(c));
+            Thread.sleep(100);
+          }
+        })) {
       assertGivenUpAfter(500, dripping.url(), true);
     }
   }

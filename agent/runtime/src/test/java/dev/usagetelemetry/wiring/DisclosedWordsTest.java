@@ -36,7 +36,8 @@ class DisclosedWordsTest {
         ---------
         Example Ltd collects usage data about Apache Kafka to improve your experience. The data holds no names and no addresses, and its ids change at least every 90 days.
         To opt out, set the environment variable KAFKA_TELEMETRY_OPTOUT to true.
-        For more information, see https://example.com/telemetry""");
+        For more information, see https://example.com/telemetry\
+        """);
   }
 
   @Test
@@ -148,7 +149,8 @@ class DisclosedWordsTest {
         ---------
         Example Ltd would like to collect usage data about Apache Kafka to improve your experience. The data holds no names and no addresses, and its ids change at least every 90 days.
         Nothing is sent unless you opt in: set the environment variable KAFKA_TELEMETRY_OPTIN to true, or to FIELDS to share today's fields and no later ones.
-        For more information, see https://example.com/telemetry"""
+        For more information, see https://example.com/telemetry\
+        """
             .replace("FIELDS", jvm.fields("kafka").name()));
   }
 

@@ -33,9 +33,8 @@ public final class BuiltIn {
       return Optional.of(products.get(0));
     }
     return Stream.concat(products.stream(), ids().stream())
-        .filter(
-            id ->
-                name.equalsIgnoreCase(id) || name.equalsIgnoreCase(NamedProfile.read(id).product()))
+        .filter(id ->
+            name.equalsIgnoreCase(id) || name.equalsIgnoreCase(NamedProfile.read(id).product()))
         .findFirst();
   }
 

@@ -101,9 +101,8 @@ public final class Commands {
     }
     var commands = new StringBuilder();
     all()
-        .forEach(
-            (name, type) ->
-                commands.append("  %-21s%s%n".formatted(name, declared(type).description()[0])));
+        .forEach((name, type) ->
+            commands.append("  %-21s%s%n".formatted(name, declared(type).description()[0])));
     var keys = String.join(", ", Key.all());
     out.print(Documents.write("help.txt", Map.of("commands", commands, "keys", keys)));
     return Command.SUCCESS;

@@ -92,9 +92,8 @@ public final class Documents {
   public static String htmlWithLinks(String text) {
     return ADDRESS
         .matcher(html(text))
-        .replaceAll(
-            found ->
-                found.group(1) == null ? "<a href=\"mailto:$0\">$0</a>" : "<a href=\"$0\">$0</a>");
+        .replaceAll(found ->
+            found.group(1) == null ? "<a href=\"mailto:$0\">$0</a>" : "<a href=\"$0\">$0</a>");
   }
 
   private static String html(String text) {

@@ -78,11 +78,10 @@ public record NamedProfile(
   public static boolean asksForLists(String file) {
     var isAsked = new AtomicBoolean();
     var maker =
-        new ListMaker(
-            () -> {
-              isAsked.set(true);
-              return List.of();
-            });
+        new ListMaker(() -> {
+          isAsked.set(true);
+          return List.of();
+        });
     try {
       maker.withLists(JsoncReader.read(inFile(file)));
     } catch (ProfileException | Command.Failed reportedWhenItIsRead) {

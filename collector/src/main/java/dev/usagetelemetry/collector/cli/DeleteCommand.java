@@ -134,9 +134,8 @@ final class DeleteCommand implements Callable<Integer> {
     if (selection instanceof Selection.Fields fields) {
       requireKnown(data, fields, findings);
     }
-    findings.forEach(
-        each ->
-            out.println(folder.toAbsolutePath().relativize(each.file()) + ": " + describe(each)));
+    findings.forEach(each ->
+        out.println(folder.toAbsolutePath().relativize(each.file()) + ": " + describe(each)));
     out.flush();
     if (isConfirmed) {
       findings = Deletion.erase(toChange(data), selection);
@@ -220,9 +219,8 @@ final class DeleteCommand implements Callable<Integer> {
   private static void requireKnown(
       DataFolder data, Selection.Fields selection, List<AffectedFile> findings) throws IOException {
     if (findings.stream()
-        .noneMatch(
-            each ->
-                each.kind() == AffectedFile.Kind.DAY || each.kind() == AffectedFile.Kind.SCHEMA)) {
+        .noneMatch(each ->
+            each.kind() == AffectedFile.Kind.DAY || each.kind() == AffectedFile.Kind.SCHEMA)) {
       var products = KeptSchemas.read(data, BundledSchemas.read(), List.of());
       var name = selection.fields().names().get(0);
       var isBuiltIn =

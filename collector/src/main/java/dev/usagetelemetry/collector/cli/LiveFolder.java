@@ -87,22 +87,20 @@ final class LiveFolder {
         new CurrentPage(
             () -> figures(maker.get(), writer), writer::writes, refusals, thread, clock);
     metrics.gauge("telemetry.page.failed", page, each -> each.hasFailed() ? 1 : 0);
-    Polling.start(
-        () -> {
-          var hasNewInputs = inputs.refresh();
-          if (hasNewInputs) {
-            archive.use(inputs.state().all());
-          }
-          if (deletions.hasChanged() || hasNewInputs) {
-            page.outdate();
-          }
-          page.renewIfDue();
-        });
-    return inputs.derived(
-        now ->
-            new Documents(isReady, metrics)
-                .with(page, now.chosen(), rules.withServices())
-                .with(now.notices()));
+    Polling.start(() -> {
+      var hasNewInputs = inputs.refresh();
+      if (hasNewInputs) {
+        archive.use(inputs.state().all());
+      }
+      if (deletions.hasChanged() || hasNewInputs) {
+        page.outdate();
+      }
+      page.renewIfDue();
+    });
+    return inputs.derived(now ->
+        new Documents(isReady, metrics)
+            .with(page, now.chosen(), rules.withServices())
+            .with(now.notices()));
   }
 
   private Figures figures(FiguresMaker maker, DayWriter writer)

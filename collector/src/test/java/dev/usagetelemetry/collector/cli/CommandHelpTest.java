@@ -15,13 +15,12 @@ class CommandHelpTest {
     var all = new CommandLine(new Main());
     assertThat(all.getSubcommands())
         .hasSizeGreaterThan(5)
-        .allSatisfy(
-            (name, command) -> {
-              var printed = new StringWriter();
-              all.setOut(new PrintWriter(printed));
-              assertThat(all.execute(name, "--help")).isZero();
-              assertThat(printed.toString())
-                  .contains(command.getCommandSpec().usageMessage().description()[0]);
-            });
+        .allSatisfy((name, command) -> {
+          var printed = new StringWriter();
+          all.setOut(new PrintWriter(printed));
+          assertThat(all.execute(name, "--help")).isZero();
+          assertThat(printed.toString())
+              .contains(command.getCommandSpec().usageMessage().description()[0]);
+        });
   }
 }

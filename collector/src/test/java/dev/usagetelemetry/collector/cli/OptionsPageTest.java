@@ -51,11 +51,10 @@ class OptionsPageTest {
             | option | of | meaning |
             |---|---|---|
             """);
-    commandsOf.forEach(
-        (option, commands) ->
-            page.append(
-                "| `%s` | %s | %s |\n"
-                    .formatted(option.usage(), String.join(", ", commands), option.meaning())));
+    commandsOf.forEach((option, commands) ->
+        page.append(
+            "| `%s` | %s | %s |\n"
+                .formatted(option.usage(), String.join(", ", commands), option.meaning())));
     return page.toString();
   }
 

@@ -134,13 +134,9 @@ class BoundsTest {
       throws Exception {
     var brokers =
         IntStream.range(0, 300)
-            .mapToObj(
-                at ->
-                    StoredDays.broker(
-                        at % 5 == 0 && at < 150 ? "3." + at % 3 + ".0" : "4.4.0",
-                        at / 5,
-                        at % 5,
-                        5));
+            .mapToObj(at ->
+                StoredDays.broker(
+                    at % 5 == 0 && at < 150 ? "3." + at % 3 + ".0" : "4.4.0", at / 5, at % 5, 5));
     days.store("kafka", TODAY.minusDays(1), brokers.toList());
 
     var chart = days.figures(PUBLIC, TODAY).products().get(0).chart("version").orElseThrow();

@@ -105,9 +105,8 @@ class DeprecatedFeaturesTest {
     var figures = product.figures(Policies.of(new Threshold(1)), changed.plusDays(5));
 
     assertThat(figures.products().get(0).deprecations())
-        .extracting(
-            each ->
-                each.feature() + " " + each.lately().users() + " of " + each.lately().reporting())
+        .extracting(each ->
+            each.feature() + " " + each.lately().users() + " of " + each.lately().reporting())
         .startsWith("backups 1 of 5", "logins.Stomp 1 of 4");
   }
 
@@ -151,19 +150,18 @@ class DeprecatedFeaturesTest {
                 each -> List.of("backups", "configuration.webSocketTls").contains(each.feature()));
     assertThat(features)
         .hasSize(2)
-        .allSatisfy(
-            feature -> {
-              assertThat(feature.among()).isEqualTo("installations");
-              var week = feature.lately();
-              var truthOfWeek = truth.deprecated(feature.feature(), week.since(), week.until());
-              System.out.printf("%s: %s; the truth is %s%n", feature.feature(), week, truthOfWeek);
-              assertThat(truthOfWeek.all() - truthOfWeek.reporting())
-                  .isGreaterThan(truthOfWeek.all() / 40);
-              assertThat(100.0 * number(week.users()) / number(week.reporting()))
-                  .isCloseTo(100.0 * truthOfWeek.users() / truthOfWeek.reporting(), within(2.0));
-              assertThat(number(week.reporting()))
-                  .isCloseTo(truthOfWeek.reporting(), withinPercentage(2));
-            });
+        .allSatisfy(feature -> {
+          assertThat(feature.among()).isEqualTo("installations");
+          var week = feature.lately();
+          var truthOfWeek = truth.deprecated(feature.feature(), week.since(), week.until());
+          System.out.printf("%s: %s; the truth is %s%n", feature.feature(), week, truthOfWeek);
+          assertThat(truthOfWeek.all() - truthOfWeek.reporting())
+              .isGreaterThan(truthOfWeek.all() / 40);
+          assertThat(100.0 * number(week.users()) / number(week.reporting()))
+              .isCloseTo(100.0 * truthOfWeek.users() / truthOfWeek.reporting(), within(2.0));
+          assertThat(number(week.reporting()))
+              .isCloseTo(truthOfWeek.reporting(), withinPercentage(2));
+        });
   }
 
   private JobMq product(boolean hasIds) throws IOException {

@@ -132,10 +132,9 @@ class LargeInstallationTest {
     product.store(
         TODAY.minusDays(1),
         IntStream.rangeClosed(1, 180)
-            .mapToObj(
-                node ->
-                    message.formatted(
-                        node <= 120 ? "1.00:00:00" : "01:00:00", node, Math.min(node, 121)))
+            .mapToObj(node ->
+                message.formatted(
+                    node <= 120 ? "1.00:00:00" : "01:00:00", node, Math.min(node, 121)))
             .toList());
 
     assertThat(FigureMetrics.text(product.figures(Policies.of(new Threshold(20)), TODAY)))

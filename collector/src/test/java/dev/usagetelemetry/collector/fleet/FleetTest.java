@@ -111,12 +111,10 @@ class FleetTest {
         }
       }
       assertThat(ids)
-          .allSatisfy(
-              (node, seen) ->
-                  assertThat(seen)
-                      .as(id)
-                      .hasSize(
-                          id.equals("kafka") ? 1 : started.getOrDefault(node, Set.of()).size()));
+          .allSatisfy((node, seen) ->
+              assertThat(seen)
+                  .as(id)
+                  .hasSize(id.equals("kafka") ? 1 : started.getOrDefault(node, Set.of()).size()));
     }
   }
 
@@ -152,10 +150,8 @@ class FleetTest {
       fleet
           .reports(day)
           .filter(report -> report.node().of().isShortLived())
-          .forEach(
-              report ->
-                  days.computeIfAbsent(report.node().seed(), none -> new ArrayList<>())
-                      .add(report));
+          .forEach(report ->
+              days.computeIfAbsent(report.node().seed(), none -> new ArrayList<>()).add(report));
     }
     assertThat(days).hasSizeGreaterThan(100);
     assertThat(days.values())

@@ -85,11 +85,10 @@ public final class Truth {
     for (var day = from; !day.isAfter(to); day = day.plusDays(1)) {
       nodes(day)
           .filter(node -> withTests || !node.of().isShortLived())
-          .forEach(
-              node -> {
-                nodes.add(node.seed());
-                installations.add(node.of().seed());
-              });
+          .forEach(node -> {
+            nodes.add(node.seed());
+            installations.add(node.of().seed());
+          });
     }
     return new Seen(installations.size(), nodes.size());
   }
@@ -100,11 +99,10 @@ public final class Truth {
     var counted = new HashSet<Long>();
     nodes(day)
         .filter(node -> counted.add(node.seed()))
-        .forEach(
-            node -> {
-              var release = node.of().release(day.toEpochDay(), node.number());
-              versions.merge(releases.get(release).version(), 1L, Long::sum);
-            });
+        .forEach(node -> {
+          var release = node.of().release(day.toEpochDay(), node.number());
+          versions.merge(releases.get(release).version(), 1L, Long::sum);
+        });
     return versions;
   }
 
@@ -147,9 +145,8 @@ public final class Truth {
     for (var day : new DaySpan(from, to).dates()) {
       days.add(
           nodes(day)
-              .map(
-                  node ->
-                      new SyntheticDeprecation(node, deprecation.orElseThrow(), day.toEpochDay()))
+              .map(node ->
+                  new SyntheticDeprecation(node, deprecation.orElseThrow(), day.toEpochDay()))
               .filter(SyntheticDeprecation::isReported)
               .toList());
     }

@@ -95,11 +95,10 @@ class AnyHistoryTest {
     var rows = depot.rows();
     assertThat(requireValues(acknowledged, rows))
         .isNotEmpty()
-        .allSatisfy(
-            (column, types) -> {
-              assertThat(types).as(column).hasSize(1);
-              assertThat(depot.product().fields()).map(SchemaField::column).contains(column);
-            });
+        .allSatisfy((column, types) -> {
+          assertThat(types).as(column).hasSize(1);
+          assertThat(depot.product().fields()).map(SchemaField::column).contains(column);
+        });
     acknowledged.forEach(each -> requireNothingElse(each, rows.get(each.sent().node())));
   }
 
@@ -112,31 +111,24 @@ class AnyHistoryTest {
       var row = rows.get(each.sent().node());
       each.sent()
           .values()
-          .forEach(
-              (key, value) -> {
-                var type = each.sent().release().fields().get(key).type();
-                var parts = type.hasKeys() ? value.properties() : Map.of("", value).entrySet();
-                for (var part : parts) {
-                  if (isListed(
-                      each,
-                      key,
-                      type,
-                      type == ValueType.TOKEN ? value.stringValue() : part.getKey())) {
-                    var name = type.hasKeys() ? key + "." + part.getKey() : key;
-                    var columns =
-                        row.propertyNames().stream()
-                            .filter(
-                                column ->
-                                    sentName(column).equals(name)
-                                        && row.get(column).equals(part.getValue()))
-                            .toList();
-                    assertThat(columns)
-                        .as("%s of %s in %s", name, each.sent().text(), row)
-                        .hasSize(1);
-                    types.computeIfAbsent(columns.get(0), none -> new HashSet<>()).add(type);
-                  }
-                }
-              });
+          .forEach((key, value) -> {
+            var type = each.sent().release().fields().get(key).type();
+            var parts = type.hasKeys() ? value.properties() : Map.of("", value).entrySet();
+            for (var part : parts) {
+              if (isListed(
+                  each, key, type, type == ValueType.TOKEN ? value.stringValue() : part.getKey())) {
+                var name = type.hasKeys() ? key + "." + part.getKey() : key;
+                var columns =
+                    row.propertyNames().stream()
+                        .filter(column ->
+                            sentName(column).equals(name)
+                                && row.get(column).equals(part.getValue()))
+                        .toList();
+                assertThat(columns).as("%s of %s in %s", name, each.sent().text(), row).hasSize(1);
+                types.computeIfAbsent(columns.get(0), none -> new HashSet<>()).add(type);
+              }
+            }
+          });
     }
     return types;
   }
@@ -148,28 +140,27 @@ class AnyHistoryTest {
   private static void requireNothingElse(Acknowledged each, JsonNode row) {
     var message = JsonMapper.shared().readTree(each.sent().text());
     var common = Set.of("day", "node", "uptime", "countedFor", SchemaField.UNKNOWN, "_coarse");
-    row.forEachEntry(
-        (column, value) -> {
-          if (value.isNull() || common.contains(column)) {
-            return;
-          }
-          var path = sentName(column).split("\\.", -1);
-          var sent = message.at("/" + String.join("/", path));
-          var field = each.sent().release().fields().get(path[0]);
-          if (sent.isMissingNode()) {
-            assertThat(value.asString())
-                .as("%s of %s", column, message)
-                .isEqualTo(field.type() == ValueType.LIST ? "none" : "0");
-            assertThat(field.tokens()).as("%s of %s", column, message).contains(path[1]);
-          } else {
-            assertThat(value).as("%s of %s", column, message).isEqualTo(sent);
-            if (value.stringValue("").matches("[A-Z].*")) {
-              assertThat(isListed(each, sentName(column), ValueType.TOKEN, value.stringValue()))
-                  .as("%s of %s is listed", column, message)
-                  .isTrue();
-            }
-          }
-        });
+    row.forEachEntry((column, value) -> {
+      if (value.isNull() || common.contains(column)) {
+        return;
+      }
+      var path = sentName(column).split("\\.", -1);
+      var sent = message.at("/" + String.join("/", path));
+      var field = each.sent().release().fields().get(path[0]);
+      if (sent.isMissingNode()) {
+        assertThat(value.asString())
+            .as("%s of %s", column, message)
+            .isEqualTo(field.type() == ValueType.LIST ? "none" : "0");
+        assertThat(field.tokens()).as("%s of %s", column, message).contains(path[1]);
+      } else {
+        assertThat(value).as("%s of %s", column, message).isEqualTo(sent);
+        if (value.stringValue("").matches("[A-Z].*")) {
+          assertThat(isListed(each, sentName(column), ValueType.TOKEN, value.stringValue()))
+              .as("%s of %s is listed", column, message)
+              .isTrue();
+        }
+      }
+    });
   }
 
   private static String sentName(String column) {
@@ -179,11 +170,10 @@ class AnyHistoryTest {
   private static boolean isListed(Acknowledged message, String key, ValueType type, String token) {
     return message.known().stream()
         .map(release -> release.fields().get(key))
-        .anyMatch(
-            field ->
-                field != null
-                    && field.type() == type
-                    && (token.isEmpty() || field.tokens().contains(token)));
+        .anyMatch(field ->
+            field != null
+                && field.type() == type
+                && (token.isEmpty() || field.tokens().contains(token)));
   }
 
   @Test
@@ -196,10 +186,8 @@ class AnyHistoryTest {
       line.set("profile", JsonMapper.shared().readTree(Depot.profile(release.declarations())));
       messages.stream()
           .filter(sent -> sent.release().equals(release))
-          .forEach(
-              sent ->
-                  line.withArrayProperty("messages")
-                      .add(JsonMapper.shared().readTree(sent.text())));
+          .forEach(sent ->
+              line.withArrayProperty("messages").add(JsonMapper.shared().readTree(sent.text())));
       lines.add(line.toString());
     }
     if (Boolean.getBoolean("it.write-pages")) {

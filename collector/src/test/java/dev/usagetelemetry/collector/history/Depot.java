@@ -57,13 +57,13 @@ final class Depot {
   /** A profile with some fields; single quotes stand for double ones. */
   static String profile(String fields) {
     return """
-        {'id': 'depot', 'product': 'Depot', 'pseudonymKey': 'server.id',
-         'capture': {'server': {'on': 'exit of demo.Depot.boot()', 'means': 'started'},
-           'calls': {'on': 'entry of demo.Depot.call()', 'keep': 'count'},
-           'commands': {'on': 'entry of demo.Depot.run(..)', 'take': 'argument 1', 'keep': 'count'}},
-         'message': {'version': {'version': 'server.version'}, 'cluster': {'nodeId': {'id': 'server.id'}},
-           'calls': {'count': 'calls'}, 'pings': {'tally': 'commands', 'of': ['Ping']}, %s}}
-        """
+    {'id': 'depot', 'product': 'Depot', 'pseudonymKey': 'server.id',
+     'capture': {'server': {'on': 'exit of demo.Depot.boot()', 'means': 'started'},
+       'calls': {'on': 'entry of demo.Depot.call()', 'keep': 'count'},
+       'commands': {'on': 'entry of demo.Depot.run(..)', 'take': 'argument 1', 'keep': 'count'}},
+     'message': {'version': {'version': 'server.version'}, 'cluster': {'nodeId': {'id': 'server.id'}},
+       'calls': {'count': 'calls'}, 'pings': {'tally': 'commands', 'of': ['Ping']}, %s}}
+    """
         .formatted(fields)
         .replace('\'', '"');
   }

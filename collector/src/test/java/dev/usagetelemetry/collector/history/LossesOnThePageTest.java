@@ -87,11 +87,10 @@ class LossesOnThePageTest {
 
     assertThat(figures.at("/products/0/deprecations"))
         .hasSize(2)
-        .allSatisfy(
-            feature -> {
-              assertThat(feature.at("/weeks/0/users").intValue()).isEqualTo(1);
-              assertThat(feature.at("/weeks/0/reporting").intValue()).isEqualTo(2);
-            });
+        .allSatisfy(feature -> {
+          assertThat(feature.at("/weeks/0/users").intValue()).isEqualTo(1);
+          assertThat(feature.at("/weeks/0/reporting").intValue()).isEqualTo(2);
+        });
     assertThat(groups("tls")).isEqualTo(Map.of("On", 2, "absent", 3));
     assertThat(groups("tls_flag")).isEqualTo(Map.of("yes", 3, "absent", 2));
     assertThat(html).contains("TLS (earlier, as flag)");

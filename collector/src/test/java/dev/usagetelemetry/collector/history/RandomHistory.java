@@ -117,11 +117,10 @@ final class RandomHistory {
         || !(field.type().hasKeys() || field.type() == ValueType.VERSION_TALLY)) {
       fields
           .keySet()
-          .removeIf(
-              other ->
-                  other.equalsIgnoreCase(key)
-                      || other.startsWith(key + ".")
-                      || key.startsWith(other + "."));
+          .removeIf(other ->
+              other.equalsIgnoreCase(key)
+                  || other.startsWith(key + ".")
+                  || key.startsWith(other + "."));
       fields.put(key, field);
     }
   }
@@ -172,12 +171,11 @@ final class RandomHistory {
   /** An object with sections, without its braces. */
   private static String members(Map<String, JsonNode> values) {
     var object = JsonNodeFactory.instance.objectNode();
-    values.forEach(
-        (key, value) -> {
-          var path = key.split("\\.", -1);
-          (path.length == 1 ? object : object.withObjectProperty(path[0]))
-              .set(path[path.length - 1], value);
-        });
+    values.forEach((key, value) -> {
+      var path = key.split("\\.", -1);
+      (path.length == 1 ? object : object.withObjectProperty(path[0]))
+          .set(path[path.length - 1], value);
+    });
     var text = object.toString();
     return text.substring(1, text.length() - 1);
   }

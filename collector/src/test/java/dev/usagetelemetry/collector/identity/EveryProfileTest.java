@@ -81,18 +81,17 @@ class EveryProfileTest {
 
     assertThat(rows)
         .hasSameSizeAs(builtIn)
-        .allSatisfy(
-            row -> {
-              var id = String.valueOf(row.get(0));
-              var truth = requireNonNull(truths.get(id));
-              var numbers = row.stream().skip(1).map(Rows::number).toList();
-              assertThat(numbers.get(0)).as("nodes").isEqualTo(truth.nodes());
-              assertThat(truth.installations()).isBetween(numbers.get(1), numbers.get(2));
-              assertThat(numbers.subList(3, 5)).as("the query").isEqualTo(numbers.subList(1, 3));
-              if (canKnow(BUILT_IN.named(id), mode)) {
-                assertThat(numbers.get(1)).as("no range").isEqualTo(numbers.get(2));
-              }
-            });
+        .allSatisfy(row -> {
+          var id = String.valueOf(row.get(0));
+          var truth = requireNonNull(truths.get(id));
+          var numbers = row.stream().skip(1).map(Rows::number).toList();
+          assertThat(numbers.get(0)).as("nodes").isEqualTo(truth.nodes());
+          assertThat(truth.installations()).isBetween(numbers.get(1), numbers.get(2));
+          assertThat(numbers.subList(3, 5)).as("the query").isEqualTo(numbers.subList(1, 3));
+          if (canKnow(BUILT_IN.named(id), mode)) {
+            assertThat(numbers.get(1)).as("no range").isEqualTo(numbers.get(2));
+          }
+        });
   }
 
   private static boolean canKnow(Product product, ExpectedCluster.Mode mode) throws IOException {

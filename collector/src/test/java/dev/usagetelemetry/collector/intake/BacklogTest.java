@@ -103,7 +103,8 @@ class BacklogTest {
     var body =
         """
         {"version":"4.4.%s","uptime":"01:00:00.0000001","countedFor":"01:00:00.0000001",
-         "transactions":{"Commit":%s},"requests":{"deprecatedVersion":%s}}"""
+         "transactions":{"Commit":%s},"requests":{"deprecatedVersion":%s}}\
+        """
             .formatted(number, List.of(100, 10, 1).get(number - 1), number == 1);
     var held = new HeldBytes(new AtomicLong());
     var batch =

@@ -20,7 +20,8 @@ public final class BadInputs {
       "nodeId":"509748ec-4892-8c90-a597-47cf24c7ab4c","nodeState":"Leader"},\
       "configuration":{"clusterSize":1,"insecure":true},\
       "environment":{"coreCount":2,"processorArchitecture":"X64"},\
-      "gossip":{"509748ec-4892-8c90-a597-47cf24c7ab4c":"Leader"}}""";
+      "gossip":{"509748ec-4892-8c90-a597-47cf24c7ab4c":"Leader"}}\
+      """;
 
   private static final List<String> WRONG =
       List.of(

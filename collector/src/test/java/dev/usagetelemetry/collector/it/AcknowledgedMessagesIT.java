@@ -114,15 +114,14 @@ class AcknowledgedMessagesIT {
     var senders = new Thread[SENDERS];
     for (var sender = 0; sender < SENDERS; sender++) {
       senders[sender] =
-          new Thread(
-              () -> {
-                while (stop.getCount() > 0) {
-                  send(collector);
-                  if (acknowledged.size() >= until || retryAfters.size() > 5) {
-                    enough.countDown();
-                  }
-                }
-              });
+          new Thread(() -> {
+            while (stop.getCount() > 0) {
+              send(collector);
+              if (acknowledged.size() >= until || retryAfters.size() > 5) {
+                enough.countDown();
+              }
+            }
+          });
       senders[sender].start();
     }
     try {

@@ -53,16 +53,14 @@ class BackupIT {
       // The collector's own timer for packing does not follow a clock that jumps.
       var archive = new Archive(DataFolder.in(data), BUILT_IN);
       var packing =
-          CompletableFuture.runAsync(
-              () ->
-                  await()
-                      .pollInterval(Duration.ofMillis(500))
-                      .atMost(Duration.ofMinutes(2))
-                      .until(
-                          () -> {
-                            archive.tidy(LocalDate.now(ZoneOffset.UTC), Period.ofYears(1));
-                            return Files.notExists(yesterday);
-                          }));
+          CompletableFuture.runAsync(() ->
+              await()
+                  .pollInterval(Duration.ofMillis(500))
+                  .atMost(Duration.ofMinutes(2))
+                  .until(() -> {
+                    archive.tidy(LocalDate.now(ZoneOffset.UTC), Period.ofYears(1));
+                    return Files.notExists(yesterday);
+                  }));
       while (!packing.isDone()) {
         backUp(data, load);
       }

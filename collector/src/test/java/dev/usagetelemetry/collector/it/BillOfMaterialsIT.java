@@ -26,9 +26,8 @@ class BillOfMaterialsIT {
           jar.stream()
               .map(ZipEntry::getName)
               .filter(name -> name.startsWith(LIBRARIES) && name.endsWith(".jar"))
-              .map(
-                  name ->
-                      name.substring(LIBRARIES.length()).replaceFirst("(-linux_\\w+)?\\.jar$", ""))
+              .map(name ->
+                  name.substring(LIBRARIES.length()).replaceFirst("(-linux_\\w+)?\\.jar$", ""))
               .toList();
 
       assertThat(listed).containsAll(inside);

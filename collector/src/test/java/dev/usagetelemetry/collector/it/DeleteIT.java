@@ -72,10 +72,9 @@ class DeleteIT {
           .atMost(Duration.ofMinutes(2))
           .pollInterval(Duration.ofMillis(1))
           .failFast(() -> !process.isAlive())
-          .until(
-              () ->
-                  Stream.of(data.resolve(".scratch").toFile().listFiles())
-                      .anyMatch(own -> new File(own, name).exists()));
+          .until(() ->
+              Stream.of(data.resolve(".scratch").toFile().listFiles())
+                  .anyMatch(own -> new File(own, name).exists()));
     } finally {
       process.destroyForcibly().waitFor();
     }

@@ -92,10 +92,9 @@ class EveryChartIT {
   private String publish(JobMq product, LocalDate today) throws Exception {
     var releases =
         KnownFleet.RELEASED.entrySet().stream()
-            .map(
-                each ->
-                    "job-mq %s %s %s"
-                        .formatted(each.getKey(), each.getValue(), each.getValue().plusDays(120)));
+            .map(each ->
+                "job-mq %s %s %s"
+                    .formatted(each.getKey(), each.getValue(), each.getValue().plusDays(120)));
     var list = Files.write(folder.resolve("versions.txt"), releases.toList());
     var records =
         Files.writeString(
@@ -203,11 +202,10 @@ class EveryChartIT {
         .isEqualTo(atMost == null ? percent : (percent + atMost) / 2);
     assertThat(chart.texts())
         .as("the text beside %s, %s", chart.id(), row)
-        .anyMatch(
-            text ->
-                text.matches("\\d+( to \\d+)?%.*")
-                    && Math.abs(Integer.parseInt(text.split("\\D", 2)[0]) - percent)
-                        <= (percent < 1 || percent > 99 ? 1 : 0.5));
+        .anyMatch(text ->
+            text.matches("\\d+( to \\d+)?%.*")
+                && Math.abs(Integer.parseInt(text.split("\\D", 2)[0]) - percent)
+                    <= (percent < 1 || percent > 99 ? 1 : 0.5));
   }
 
   /** The errors are those that the manual states for a public page. A private one has none. */
@@ -280,9 +278,8 @@ class EveryChartIT {
     }
     var named =
         columns.stream()
-            .filter(
-                name ->
-                    !chart.rows().get(rows.indexOf(row)).get(columns.indexOf(name) + 1).isEmpty())
+            .filter(name ->
+                !chart.rows().get(rows.indexOf(row)).get(columns.indexOf(name) + 1).isEmpty())
             .toList();
     var field = id.replaceFirst("^\\w+:", "");
     Predicate<Node> who =

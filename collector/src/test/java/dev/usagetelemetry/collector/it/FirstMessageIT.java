@@ -90,9 +90,8 @@ class FirstMessageIT {
     main.putValue(
         "Class-Path",
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            .filter(
-                entry ->
-                    entry.matches(".*(/io/vertx/.*|/io/netty/.*|/jackson-core/.*|/test-classes)"))
+            .filter(entry ->
+                entry.matches(".*(/io/vertx/.*|/io/netty/.*|/jackson-core/.*|/test-classes)"))
             .map(entry -> Path.of(entry).toUri().toString())
             .collect(Collectors.joining(" ")));
     new JarOutputStream(Files.newOutputStream(folder.resolve("my-server.jar")), manifest).close();

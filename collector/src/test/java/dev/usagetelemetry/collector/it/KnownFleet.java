@@ -65,11 +65,11 @@ record KnownFleet(List<Node> reports) {
     String message() {
       var values = values();
       return """
-          {"version": "%s", "uptime": "30.00:00:00", "countedFor": "1.00:00:00",
-           "cluster": {"nodeId": "%s"}, "gossip": {%s}, "environment": {"javaVersion": %s},
-           "configuration": {"webSocketTls": %s}, "queues": {"count": %s}, "backups": %s,
-           "jobs": {"Running": %s}}
-          """
+      {"version": "%s", "uptime": "30.00:00:00", "countedFor": "1.00:00:00",
+       "cluster": {"nodeId": "%s"}, "gossip": {%s}, "environment": {"javaVersion": %s},
+       "configuration": {"webSocketTls": %s}, "queues": {"count": %s}, "backups": %s,
+       "jobs": {"Running": %s}}
+      """
           .formatted(
               values.get("version"),
               id(number),
@@ -109,10 +109,9 @@ record KnownFleet(List<Node> reports) {
   KnownFleet afterAnOutage() {
     return new KnownFleet(
         reports.stream()
-            .filter(
-                node ->
-                    ChronoUnit.DAYS.between(node.day, LAST) > 2
-                        || (node.day.equals(LAST) && node.installation == 1))
+            .filter(node ->
+                ChronoUnit.DAYS.between(node.day, LAST) > 2
+                    || (node.day.equals(LAST) && node.installation == 1))
             .toList());
   }
 

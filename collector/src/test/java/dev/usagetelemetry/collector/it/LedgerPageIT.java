@@ -37,7 +37,8 @@ class LedgerPageIT {
       var line =
           """
           {"n":%1$d,"time":"2026-11-%1$02dT18:00:00Z","id":"00000000-0000-4000-8000-0000000000%1$02d","profile":"kafka",\
-          "message":{"version":"4.4.%2$d"},"outcome":"sent","consent":"nobody has opted out","endpoint":"%3$s","before":"%4$s"}"""
+          "message":{"version":"4.4.%2$d"},"outcome":"sent","consent":"nobody has opted out","endpoint":"%3$s","before":"%4$s"}\
+          """
               .formatted(number, number, number == 20 ? OTHER : VENDOR, lastHash);
       lines.append(line).append('\n');
       var digest = MessageDigest.getInstance("SHA-256").digest(line.getBytes(UTF_8));
@@ -117,7 +118,8 @@ class LedgerPageIT {
               const range = new Range();
               range.selectNodeContents(part);
               return range.getClientRects().length > 1;
-            }).map(part => part.textContent).join()""",
+            }).map(part => part.textContent).join()\
+            """,
             "");
       }
     }

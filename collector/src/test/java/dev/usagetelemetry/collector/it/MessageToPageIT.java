@@ -53,13 +53,12 @@ class MessageToPageIT {
       }
       assertThat(BadInputs.all())
           .hasSizeGreaterThanOrEqualTo(200)
-          .allSatisfy(
-              (name, body) -> {
-                var answer = collector.post("kafka", body);
-                var isMessage = BadInputs.isMessage(name);
-                assertThat(answer.status()).as(name).isEqualTo(isMessage ? 204 : 400);
-                assertThat(answer.body()).as(name).matches(isMessage ? "" : "[ -~]{3,120}\n");
-              });
+          .allSatisfy((name, body) -> {
+            var answer = collector.post("kafka", body);
+            var isMessage = BadInputs.isMessage(name);
+            assertThat(answer.status()).as(name).isEqualTo(isMessage ? 204 : 400);
+            assertThat(answer.body()).as(name).matches(isMessage ? "" : "[ -~]{3,120}\n");
+          });
       for (var path : List.of("planted", "planted/too")) {
         assertThat(collector.post(path, Nodes.message(UUID.randomUUID())).status()).isEqualTo(404);
       }

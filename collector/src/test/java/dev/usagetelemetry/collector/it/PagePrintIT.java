@@ -27,7 +27,8 @@ class PagePrintIT {
       [...document.querySelectorAll('#kafka :is(h2, h3, p, li > a, th, td, tbody tr, .topic > summary), .method :is(dt, dd)')]
         .filter(each => !each.matches('.downloads, .collect, .advisories tr') && !each.closest('.table:not(.chosen) > .scroll'))
         .map(each => [...each.cells ?? [each]].slice(0, 8).map(part => part.textContent).join('').replace(/\\s/g, ''))
-        .join('\\n')""";
+        .join('\\n')\
+      """;
 
   @TempDir static Path data;
   @TempDir Path folder;
@@ -94,7 +95,8 @@ class PagePrintIT {
         """
         [...document.querySelectorAll('#kafka :is(table, svg)')].filter(each =>
           each.getBoundingClientRect().right > Math.min(718, each.closest('.card').getBoundingClientRect().right)
-        ).map(each => each.closest('figure').dataset.name).join()""",
+        ).map(each => each.closest('figure').dataset.name).join()\
+        """,
         "");
   }
 

@@ -190,7 +190,8 @@ class PageUseIT {
     tab.expect(
         """
         [...document.querySelectorAll('#kafka .scroll')].filter(each =>
-          each.scrollWidth > each.clientWidth + 1 !== (getComputedStyle(each).maskImage !== 'none')).length""",
+          each.scrollWidth > each.clientWidth + 1 !== (getComputedStyle(each).maskImage !== 'none')).length\
+        """,
         "0");
     tab.expect(
         "document.querySelector('#kafka [data-table=\"configuration.insecure\"]').className",
@@ -218,7 +219,8 @@ class PageUseIT {
           link.focus();
           const box = link.getClientRects()[0];
           return document.elementFromPoint(box.x + 2, box.y + 2) !== link;
-        }).length""",
+        }).length\
+        """,
         "0");
   }
 
@@ -238,7 +240,8 @@ class PageUseIT {
         """
         Charts.figures.products.find(each => each.id === 'kafka').charts.find(each => each.id === 'versions')
           .rows.slice(-7).forEach(row => row.fill(null, 1));
-        period.focus()""");
+        period.focus()\
+        """);
     tab.press("ArrowDown");
     tab.expect(VERSIONS + ".innerText", "There are no figures for this period.");
 

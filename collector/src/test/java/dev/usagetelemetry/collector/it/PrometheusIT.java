@@ -89,10 +89,9 @@ class PrometheusIT {
             .isNotEmpty();
         await()
             .atMost(Duration.ofMinutes(1))
-            .until(
-                () ->
-                    ask("telemetry_reload_failed{job='collector'} == 0").size() == 3
-                        && !ask("ALERTS{alertname='CollectorGetsNoMessages'}").isEmpty());
+            .until(() ->
+                ask("telemetry_reload_failed{job='collector'} == 0").size() == 3
+                    && !ask("ALERTS{alertname='CollectorGetsNoMessages'}").isEmpty());
       } finally {
         prometheus.destroyForcibly().waitFor();
       }
@@ -105,11 +104,10 @@ class PrometheusIT {
     var data = temporary.resolve("data");
     var brokers =
         IntStream.range(0, 121)
-            .mapToObj(
-                at ->
-                    at < 100
-                        ? StoredDays.broker("4.4.0", at, 0, 1)
-                        : StoredDays.broker("4.4.0", 999, at - 100, 21));
+            .mapToObj(at ->
+                at < 100
+                    ? StoredDays.broker("4.4.0", at, 0, 1)
+                    : StoredDays.broker("4.4.0", 999, at - 100, 21));
     new StoredDays(data)
         .store("kafka", LocalDate.now(ZoneOffset.UTC).minusDays(1), brokers.toList());
     try (var collector = RunningCollector.start(List.of(Access.PASSWORD + "=s3cret"), data)) {
@@ -204,24 +202,24 @@ class PrometheusIT {
   void an_advisory_is_new_for_a_day() throws Exception {
     assertRulesPass(
         """
-            rule_files: [alerts.yml]
-            evaluation_interval: 5m
-            tests:
-              - interval: 5m
-                input_series:
-                  - series: usage_telemetry_service_advisory{service="shop",advisory="known",severity="high"}
-                    values: 1x700
-                  - series: usage_telemetry_service_advisory{service="shop",advisory="new",severity="high"}
-                    values: _x600 1x100
-                  - series: usage_telemetry_service_advisory{service="shop",advisory="minor",severity="low"}
-                    values: _x600 1x100
-                alert_rule_test:
-                  - eval_time: 55h
-                    alertname: ServiceHasANewAdvisory
-                    exp_alerts:
-                      - exp_labels: {service: shop, advisory: new, severity: high}
-                        exp_annotations: {summary: shop is affected by new (high)}
-            """);
+        rule_files: [alerts.yml]
+        evaluation_interval: 5m
+        tests:
+          - interval: 5m
+            input_series:
+              - series: usage_telemetry_service_advisory{service="shop",advisory="known",severity="high"}
+                values: 1x700
+              - series: usage_telemetry_service_advisory{service="shop",advisory="new",severity="high"}
+                values: _x600 1x100
+              - series: usage_telemetry_service_advisory{service="shop",advisory="minor",severity="low"}
+                values: _x600 1x100
+            alert_rule_test:
+              - eval_time: 55h
+                alertname: ServiceHasANewAdvisory
+                exp_alerts:
+                  - exp_labels: {service: shop, advisory: new, severity: high}
+                    exp_annotations: {summary: shop is affected by new (high)}
+        """);
   }
 
   /**
@@ -346,12 +344,11 @@ class PrometheusIT {
   private List<String> alerts() throws IOException {
     return ask("ALERTS{alertstate='firing'}")
         .valueStream()
-        .map(
-            alert ->
-                Stream.of("alertname", "service", "advisory")
-                    .map(label -> alert.path("metric").path(label).asString(""))
-                    .collect(Collectors.joining(" "))
-                    .strip())
+        .map(alert ->
+            Stream.of("alertname", "service", "advisory")
+                .map(label -> alert.path("metric").path(label).asString(""))
+                .collect(Collectors.joining(" "))
+                .strip())
         .toList();
   }
 

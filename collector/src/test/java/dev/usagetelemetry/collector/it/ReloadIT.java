@@ -42,14 +42,13 @@ class ReloadIT {
 
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          collector.get("/notices/shop.json")
-                              + collector.get("/what-we-collect/shop")
-                              + collector.get("/metrics"))
-                      .contains(
-                          "CVE-2026-2", "tills", "telemetry_reload_failed{option=\"versions\"} 1"));
+          .untilAsserted(() ->
+              assertThat(
+                      collector.get("/notices/shop.json")
+                          + collector.get("/what-we-collect/shop")
+                          + collector.get("/metrics"))
+                  .contains(
+                      "CVE-2026-2", "tills", "telemetry_reload_failed{option=\"versions\"} 1"));
       assertThat(
               collector
                   .post(

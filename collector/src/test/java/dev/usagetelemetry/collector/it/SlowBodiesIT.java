@@ -120,15 +120,14 @@ class SlowBodiesIT {
         sender.getOutputStream().write(new byte[LONG]);
       }
       await()
-          .until(
-              () -> {
-                for (var sender : senders) {
-                  if (isTooBusy(sender)) {
-                    return true;
-                  }
-                }
-                return false;
-              });
+          .until(() -> {
+            for (var sender : senders) {
+              if (isTooBusy(sender)) {
+                return true;
+              }
+            }
+            return false;
+          });
     } finally {
       for (var sender : senders) {
         sender.close();

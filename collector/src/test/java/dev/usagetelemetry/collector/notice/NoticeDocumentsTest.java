@@ -79,10 +79,8 @@ class NoticeDocumentsTest {
     var document =
         ofRecords(
             IntStream.range(0, 4_000)
-                .mapToObj(
-                    at ->
-                        Osv.record(
-                            "CVE-2026-" + at, at == 3_999 ? "HIGH" : "LOW", "introduced=1.0"))
+                .mapToObj(at ->
+                    Osv.record("CVE-2026-" + at, at == 3_999 ? "HIGH" : "LOW", "introduced=1.0"))
                 .collect(Collectors.joining()));
 
     assertThat(document.toString().length()).isLessThan(256 * 1024);

@@ -176,10 +176,9 @@ class QueryTest {
     var query = new Query(unpacked, BUILT_IN, days -> maker.make(days, TODAY), new Threshold(20));
     var sql = "FROM read_parquet(current_setting('temp_directory') || '%s')".formatted(files);
 
-    assertThatThrownBy(
-            () ->
-                new Archive(unpacked, BUILT_IN)
-                    .read(TODAY, null, days -> query.answer(sql, days, TODAY)))
+    assertThatThrownBy(() ->
+            new Archive(unpacked, BUILT_IN)
+                .read(TODAY, null, days -> query.answer(sql, days, TODAY)))
         .hasMessageFindingMatch("No files found|disabled by configuration");
   }
 

@@ -89,7 +89,8 @@ final class BadDays implements AutoCloseable {
       var body =
           """
           {"version":"%s","uptime":"01:00:00.%07d","countedFor":"01:00:00.0000001",%s\
-          "transactions":{"Commit":%d},"requests":{"deprecatedVersion":%s},"_service":"%s"}"""
+          "transactions":{"Commit":%d},"requests":{"deprecatedVersion":%s},"_service":"%s"}\
+          """
               .formatted(
                   version(),
                   number + 1,
@@ -404,13 +405,12 @@ final class BadDays implements AutoCloseable {
     }
     var rows =
         truth.entrySet().stream()
-            .map(
-                row ->
-                    "%s %d %s"
-                        .formatted(
-                            row.getKey(),
-                            row.getValue().stream().mapToLong(each -> 1L << each.number()).sum(),
-                            row.getValue().stream().anyMatch(Sent::usesOldRequests)))
+            .map(row ->
+                "%s %d %s"
+                    .formatted(
+                        row.getKey(),
+                        row.getValue().stream().mapToLong(each -> 1L << each.number()).sum(),
+                        row.getValue().stream().anyMatch(Sent::usesOldRequests)))
             .toList();
     assertThat(stored()).as("after %s", story).containsExactlyInAnyOrderElementsOf(rows);
     assertThat(data.damagedDays()).as("after %s", story).isEmpty();

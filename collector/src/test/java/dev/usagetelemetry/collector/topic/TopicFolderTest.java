@@ -141,13 +141,9 @@ class TopicFolderTest {
   private static List<TopicRecord> messages(LocalDate day, long from, long to) {
     var body = "{\"version\":\"4.1.0\"}";
     return LongStream.range(from, to)
-        .mapToObj(
-            offset ->
-                new TopicRecord(
-                    PARTITION,
-                    offset,
-                    day,
-                    new StoredMessage("kafka", new UUID(0x8000, offset), body)))
+        .mapToObj(offset ->
+            new TopicRecord(
+                PARTITION, offset, day, new StoredMessage("kafka", new UUID(0x8000, offset), body)))
         .toList();
   }
 }

@@ -158,11 +158,10 @@ public final class BrandCommand extends Command {
    */
   private static Map<String, String> normalized(Map<String, String> typed) {
     var normalized = new LinkedHashMap<String, String>();
-    typed.forEach(
-        (name, value) -> {
-          var key = TypedKeys.named(name, Key.all().toArray(String[]::new));
-          normalized.put(key == null ? name : key, Typed.text(value));
-        });
+    typed.forEach((name, value) -> {
+      var key = TypedKeys.named(name, Key.all().toArray(String[]::new));
+      normalized.put(key == null ? name : key, Typed.text(value));
+    });
     return normalized;
   }
 

@@ -110,13 +110,10 @@ final class CaptureCheck {
 
   private List<Finding> misled(String where, List<Hook> hooks) {
     return versions.all().stream()
-        .flatMap(
-            resolver ->
-                hooks.stream()
-                    .flatMap(
-                        hook ->
-                            SourceMethodCheck.finding(where, hook, hooks, resolver.hooked())
-                                .stream()))
+        .flatMap(resolver ->
+            hooks.stream()
+                .flatMap(hook ->
+                    SourceMethodCheck.finding(where, hook, hooks, resolver.hooked()).stream()))
         .distinct()
         .toList();
   }
@@ -157,12 +154,11 @@ final class CaptureCheck {
   private void excuseIfReplaced(Hook hook, List<Hook> all) {
     var replacements =
         all.stream()
-            .filter(
-                other ->
-                    hasSameJob(hook, other)
-                        || (hook.meaning() != Hook.Meaning.NOTHING
-                            && hook.meaning() != Hook.Meaning.PRESENT
-                            && other.meaning() == hook.meaning()))
+            .filter(other ->
+                hasSameJob(hook, other)
+                    || (hook.meaning() != Hook.Meaning.NOTHING
+                        && hook.meaning() != Hook.Meaning.PRESENT
+                        && other.meaning() == hook.meaning()))
             .filter(other -> !isNowhere(other))
             .toList();
     if (!replacements.isEmpty()) {

@@ -180,9 +180,8 @@ public final class CheckCommand extends Command {
       var places = ClassPath.places(classPath, err());
       versions.put(name(places, versions.size() + 1), places);
     }
-    releases.forEach(
-        (name, classPath) ->
-            versions.put(ShownText.printable(name), ClassPath.places(classPath, err())));
+    releases.forEach((name, classPath) ->
+        versions.put(ShownText.printable(name), ClassPath.places(classPath, err())));
     return versions;
   }
 }

@@ -38,19 +38,16 @@ final class CountedTokenCheck {
       var known = Set.copyOf(labels);
       return tokens.stream()
           .filter(text -> !known.contains(text))
-          .map(
-              text ->
-                  Finding.error(
-                      where, "no place has the token " + text + NearestKey.hint(text, known)))
+          .map(text ->
+              Finding.error(where, "no place has the token " + text + NearestKey.hint(text, known)))
           .toList();
     }
     var findings = new ArrayList<Finding>();
     for (var text : tokens) {
       var reasons =
           versions.all().stream()
-              .flatMap(
-                  resolver ->
-                      hooks.stream().flatMap(hook -> resolver.hooked().whyNeverTaken(hook, text)))
+              .flatMap(resolver ->
+                  hooks.stream().flatMap(hook -> resolver.hooked().whyNeverTaken(hook, text)))
               .toList();
       if (!reasons.isEmpty() && !reasons.contains("")) {
         findings.add(Finding.error(where, reasons.get(0)));
@@ -67,12 +64,11 @@ final class CountedTokenCheck {
   private static Optional<JavaType> askedForItsText(List<Hook> hooks, Versions versions) {
     return versions.all().stream()
         .map(TypeResolver::hooked)
-        .flatMap(
-            version ->
-                hooks.stream()
-                    .filter(hook -> !hook.valueToCapture().isClass())
-                    .flatMap(hook -> version.capturedTypes(hook).stream())
-                    .filter(type -> !version.isOwnText(type)))
+        .flatMap(version ->
+            hooks.stream()
+                .filter(hook -> !hook.valueToCapture().isClass())
+                .flatMap(hook -> version.capturedTypes(hook).stream())
+                .filter(type -> !version.isOwnText(type)))
         .findFirst();
   }
 }

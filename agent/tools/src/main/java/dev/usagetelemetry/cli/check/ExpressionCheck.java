@@ -44,15 +44,14 @@ final class ExpressionCheck {
     Map<String, ResolutionNotes> withValue = new LinkedHashMap<>();
     versions
         .byName()
-        .forEach(
-            (version, resolver) -> {
-              var notes = resolver.beginNotes();
-              all.add(notes);
-              if (!(resolving.apply(resolver) instanceof Missing)) {
-                withValue.put(version, notes);
-              }
-              resolver.beginNotes();
-            });
+        .forEach((version, resolver) -> {
+          var notes = resolver.beginNotes();
+          all.add(notes);
+          if (!(resolving.apply(resolver) instanceof Missing)) {
+            withValue.put(version, notes);
+          }
+          resolver.beginNotes();
+        });
     var findings = new ArrayList<>(OperandCheck.findings(where, withValue, causes));
     var compared = new ComparisonCheck();
     all.forEach(each -> compared.addAll(each.comparisons));
@@ -74,11 +73,9 @@ final class ExpressionCheck {
         .filter(each -> all.stream().allMatch(notes -> notes.testedWithExists.contains(each)))
         .filter(each -> !causes.isKnown(each))
         .findFirst()
-        .ifPresent(
-            each ->
-                findings.add(
-                    Finding.note(
-                        where, "exists in no version, so it is always false: " + each.why())));
+        .ifPresent(each ->
+            findings.add(
+                Finding.note(where, "exists in no version, so it is always false: " + each.why())));
     var untyped = noted(all, each -> each.untyped);
     if (!untyped.isEmpty()) {
       partlyFollowed++;

@@ -42,14 +42,13 @@ final class OperandCheck {
       }
     }
     skipped.values().forEach(operands -> operands.keySet().removeAll(nowhere.keySet()));
-    skipped.forEach(
-        (version, operands) -> {
-          if (skipped.values().stream().anyMatch(others -> skipsMore(operands, others))) {
-            var why = operands.values().iterator().next().why();
-            findings.add(
-                Finding.differs(where, "skips an operand in " + version + ": " + why, version));
-          }
-        });
+    skipped.forEach((version, operands) -> {
+      if (skipped.values().stream().anyMatch(others -> skipsMore(operands, others))) {
+        var why = operands.values().iterator().next().why();
+        findings.add(
+            Finding.differs(where, "skips an operand in " + version + ": " + why, version));
+      }
+    });
     return findings;
   }
 

@@ -31,16 +31,15 @@ final class SortedCases {
   private static void search(String where, Jsonc.Obj object, List<Finding> notes) {
     object
         .members()
-        .forEach(
-            (key, value) -> {
-              if (value instanceof Jsonc.Obj inner && !key.equals("of")) {
-                if (List.of("token", "state").contains(key) && isCases(inner)) {
-                  notes.add(Finding.note(where, NOTE));
-                } else {
-                  search(where + "." + key, inner, notes);
-                }
-              }
-            });
+        .forEach((key, value) -> {
+          if (value instanceof Jsonc.Obj inner && !key.equals("of")) {
+            if (List.of("token", "state").contains(key) && isCases(inner)) {
+              notes.add(Finding.note(where, NOTE));
+            } else {
+              search(where + "." + key, inner, notes);
+            }
+          }
+        });
   }
 
   /**

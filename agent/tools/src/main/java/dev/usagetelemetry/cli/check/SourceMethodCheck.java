@@ -54,11 +54,9 @@ final class SourceMethodCheck {
 
   private static boolean callEachOther(List<Site> sites) {
     return sites.stream()
-        .anyMatch(
-            caller ->
-                sites.stream()
-                    .filter(
-                        other -> !other.equals(caller) && !other.declared().name().isConstructor())
-                    .anyMatch(other -> caller.body().calls().contains(other.declared().name())));
+        .anyMatch(caller ->
+            sites.stream()
+                .filter(other -> !other.equals(caller) && !other.declared().name().isConstructor())
+                .anyMatch(other -> caller.body().calls().contains(other.declared().name())));
   }
 }

@@ -143,11 +143,10 @@ public record ClassShape(
     @Override
     public void visitEnd() {
       var durations = kotlin.properties();
-      fields.replaceAll(
-          (name, type) ->
-              type.equals("J") && (durations.contains(name) || hasGetterOfDuration(name))
-                  ? KotlinDurations.DESCRIPTOR
-                  : type);
+      fields.replaceAll((name, type) ->
+          type.equals("J") && (durations.contains(name) || hasGetterOfDuration(name))
+              ? KotlinDurations.DESCRIPTOR
+              : type);
     }
 
     private boolean hasGetterOfDuration(String field) {

@@ -161,11 +161,10 @@ public final class DeclaredMembers {
   /** Returns whether a type declares or inherits the field or method that this step names. */
   public boolean declares(JavaType type, Expr step) {
     return classes.withSupers(type.each().name()).stream()
-        .anyMatch(
-            shape ->
-                step instanceof Expr.Call call
-                    ? shape.declares(call.method(), call.arguments().size())
-                    : shape.fields().containsKey(((Expr.Field) step).name()));
+        .anyMatch(shape ->
+            step instanceof Expr.Call call
+                ? shape.declares(call.method(), call.arguments().size())
+                : shape.fields().containsKey(((Expr.Field) step).name()));
   }
 
   /**
@@ -215,10 +214,8 @@ public final class DeclaredMembers {
         shape ->
             shape
                 .overloads(call.method(), call.arguments().size())
-                .map(
-                    each ->
-                        Signature.ofMethod(each.signature(), variables(shape, of.each()))
-                            .get(index))
+                .map(each ->
+                    Signature.ofMethod(each.signature(), variables(shape, of.each())).get(index))
                 .filter(type -> !listed.constants(type).isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new)));
   }

@@ -29,10 +29,8 @@ public final class ExecutableJar {
         .flatMap(key -> Stream.ofNullable(manifest.getValue(key)))
         .map(name -> name.strip().replace('/', '.'))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Command.Failed(
-                    jar + " names no main class: name one of its classes with --class"));
+        .orElseThrow(() ->
+            new Command.Failed(jar + " names no main class: name one of its classes with --class"));
   }
 
   /**

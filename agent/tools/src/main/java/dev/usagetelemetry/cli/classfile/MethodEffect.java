@@ -56,10 +56,9 @@ public final class MethodEffect {
     return ofAll(
         classes.subtypesOf(name).stream()
             .sorted()
-            .flatMap(
-                below ->
-                    descriptors(below, method, arguments)
-                        .map(descriptor -> of(below, method, descriptor))));
+            .flatMap(below ->
+                descriptors(below, method, arguments)
+                    .map(descriptor -> of(below, method, descriptor))));
   }
 
   public Optional<String> of(String className, String method, String descriptor) {
@@ -126,11 +125,8 @@ public final class MethodEffect {
 
   private static boolean hasBody(ClassShape shape, String method, String descriptor) {
     return shape.methods().stream()
-        .anyMatch(
-            each ->
-                each.hasBody()
-                    && each.name().equals(method)
-                    && each.descriptor().equals(descriptor));
+        .anyMatch(each ->
+            each.hasBody() && each.name().equals(method) && each.descriptor().equals(descriptor));
   }
 
   private Optional<String> read(ClassShape shape, String method, String descriptor, Caller caller) {

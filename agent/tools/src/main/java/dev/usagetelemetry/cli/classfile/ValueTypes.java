@@ -127,12 +127,11 @@ public final class ValueTypes {
   private boolean declaresSize(String type) {
     return classes
         .methods(type)
-        .anyMatch(
-            method ->
-                method.name().equals("size")
-                    && method.isPublic()
-                    && !method.isStatic()
-                    && method.descriptor().matches("\\(\\)[IJ]"));
+        .anyMatch(method ->
+            method.name().equals("size")
+                && method.isPublic()
+                && !method.isStatic()
+                && method.descriptor().matches("\\(\\)[IJ]"));
   }
 
   /** Returns whether a value of this type may have a text that a profile can compare. */

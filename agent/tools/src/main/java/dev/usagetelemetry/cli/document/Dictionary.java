@@ -187,12 +187,11 @@ public record Dictionary(Profile profile, List<Entry> entries, List<Dictionary> 
 
   List<HookedMethod> hooks() {
     return profile.hooks().stream()
-        .map(
-            hook ->
-                new HookedMethod(
-                    hook.className() + (hook.method().equals("<init>") ? "" : "." + hook.method()),
-                    hook.point().name().toLowerCase(Locale.ROOT),
-                    purpose(hook)))
+        .map(hook ->
+            new HookedMethod(
+                hook.className() + (hook.method().equals("<init>") ? "" : "." + hook.method()),
+                hook.point().name().toLowerCase(Locale.ROOT),
+                purpose(hook)))
         .toList();
   }
 

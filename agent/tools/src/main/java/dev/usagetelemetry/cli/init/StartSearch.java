@@ -86,11 +86,10 @@ final class StartSearch {
             .thenComparing(each -> !each.method().is(Opcodes.ACC_PUBLIC)));
     if (!found.isEmpty()) {
       ownPartOf(found.get(0).method(), found)
-          .ifPresent(
-              own -> {
-                found.remove(own);
-                found.add(0, new Candidate(own.method(), found.get(0).evidence()));
-              });
+          .ifPresent(own -> {
+            found.remove(own);
+            found.add(0, new Candidate(own.method(), found.get(0).evidence()));
+          });
     }
     return found;
   }

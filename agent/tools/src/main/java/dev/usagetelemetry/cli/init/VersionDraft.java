@@ -42,10 +42,9 @@ record VersionDraft(ClassShape own, ClassShape server, DraftCheck check) {
     var holders =
         classes.names().stream()
             .filter(name -> product.has(name) && VERSION_CLASS.matcher(name).matches())
-            .filter(
-                name ->
-                    name.startsWith(Product.packageOf(own.name()))
-                        || own.name().startsWith(Product.packageOf(name)))
+            .filter(name ->
+                name.startsWith(Product.packageOf(own.name()))
+                    || own.name().startsWith(Product.packageOf(name)))
             .sorted()
             .flatMap(name -> classes.find(name).stream());
     var inStatics =

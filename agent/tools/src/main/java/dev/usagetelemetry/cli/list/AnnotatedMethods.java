@@ -64,13 +64,12 @@ final class AnnotatedMethods {
         .flatMap(name -> classes.code(name).filter(code -> !code.isLocal()).stream())
         .flatMap(code -> code.methods().stream())
         .filter(method -> isAnnotated(method) && !isForwarder(method.name()))
-        .forEach(
-            method ->
-                byName
-                    .computeIfAbsent(
-                        method.name().className() + "." + method.name().name(),
-                        any -> new ArrayList<>())
-                    .add(method));
+        .forEach(method ->
+            byName
+                .computeIfAbsent(
+                    method.name().className() + "." + method.name().name(),
+                    any -> new ArrayList<>())
+                .add(method));
     return byName.entrySet().stream()
         .flatMap(each -> listed(each.getKey(), each.getValue()).stream())
         .toList();
@@ -91,11 +90,10 @@ final class AnnotatedMethods {
       return false;
     }
     return annotations.stream()
-        .anyMatch(
-            wanted ->
-                DEPRECATED.contains(wanted)
-                    ? isDeprecated(method)
-                    : includes(method.annotations(), wanted, new HashSet<>()));
+        .anyMatch(wanted ->
+            DEPRECATED.contains(wanted)
+                ? isDeprecated(method)
+                : includes(method.annotations(), wanted, new HashSet<>()));
   }
 
   /**

@@ -184,12 +184,11 @@ public final class ListMaker {
     } else if (own != null) {
       return tally;
     }
-    tokens.forEach(
-        (entry, token) -> {
-          if (entry.isDeprecated()) {
-            marks.putIfAbsent(token, new Jsonc.Obj(tally.line(), Map.of()));
-          }
-        });
+    tokens.forEach((entry, token) -> {
+      if (entry.isDeprecated()) {
+        marks.putIfAbsent(token, new Jsonc.Obj(tally.line(), Map.of()));
+      }
+    });
     return marks.isEmpty() ? tally : with(tally, "deprecated", new Jsonc.Obj(tally.line(), marks));
   }
 
@@ -218,11 +217,8 @@ public final class ListMaker {
    */
   private static Jsonc table(Jsonc request, Map<Listed, String> tokens) {
     var table = new LinkedHashMap<String, Jsonc>();
-    tokens.forEach(
-        (entry, token) ->
-            entry
-                .keys()
-                .forEach(key -> table.putIfAbsent(key, new Jsonc.Str(request.line(), token))));
+    tokens.forEach((entry, token) ->
+        entry.keys().forEach(key -> table.putIfAbsent(key, new Jsonc.Str(request.line(), token))));
     return new Jsonc.Obj(request.line(), table);
   }
 

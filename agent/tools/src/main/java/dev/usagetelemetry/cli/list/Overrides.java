@@ -134,10 +134,9 @@ final class Overrides {
         || classes.withSupers(subtype).stream()
             .filter(above -> !above.isInterface())
             .map(ClassShape::name)
-            .filter(
-                name ->
-                    classes.code(name).stream()
-                        .anyMatch(code -> withParametersOf(method, code).findAny().isPresent()))
+            .filter(name ->
+                classes.code(name).stream()
+                    .anyMatch(code -> withParametersOf(method, code).findAny().isPresent()))
             .findFirst()
             .filter(name -> !classes.isA(name, method.className()))
             .isPresent();

@@ -26,8 +26,7 @@ record Scope(String subject, List<String> within) {
   boolean has(String className) {
     return within.isEmpty()
         || within.stream()
-            .anyMatch(
-                name ->
-                    (className + ".").startsWith(name + ".") || className.startsWith(name + "$"));
+            .anyMatch(name ->
+                (className + ".").startsWith(name + ".") || className.startsWith(name + "$"));
   }
 }

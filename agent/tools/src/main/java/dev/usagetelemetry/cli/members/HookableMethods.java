@@ -16,15 +16,12 @@ final class HookableMethods {
   /** Returns each method as it stands after {@code entry of}, those of the nearest class first. */
   static List<String> of(String className, ClassFiles classes) {
     return classes.withSupers(className).stream()
-        .flatMap(
-            type ->
-                classes.code(type.name()).orElseThrow().methods().stream()
-                    .filter(
-                        method ->
-                            !method.is(Opcodes.ACC_SYNTHETIC) && canCount(method.name(), classes))
-                    .map(
-                        method -> method.name().phrase(Point.ENTRY).substring("entry of ".length()))
-                    .sorted())
+        .flatMap(type ->
+            classes.code(type.name()).orElseThrow().methods().stream()
+                .filter(
+                    method -> !method.is(Opcodes.ACC_SYNTHETIC) && canCount(method.name(), classes))
+                .map(method -> method.name().phrase(Point.ENTRY).substring("entry of ".length()))
+                .sorted())
         .toList();
   }
 

@@ -109,11 +109,10 @@ public record NextSteps(String from, Map<String, String> steps) {
     var steps = new TreeMap<String, String>();
     shape
         .fields()
-        .forEach(
-            (name, signature) ->
-                steps.put(
-                    from(shape, shape.staticFields().contains(name)) + name,
-                    members.unwrapped(Signature.ofField(signature, Map.of())).toString()));
+        .forEach((name, signature) ->
+            steps.put(
+                from(shape, shape.staticFields().contains(name)) + name,
+                members.unwrapped(Signature.ofField(signature, Map.of())).toString()));
     for (var method : shape.methods()) {
       var types = Signature.ofMethod(method.signature(), Map.of());
       var result = types.get(types.size() - 1);

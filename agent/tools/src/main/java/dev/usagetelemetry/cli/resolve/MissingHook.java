@@ -115,11 +115,10 @@ final class MissingHook {
 
   private String implementer() {
     return classes.subtypesOf(hook.className()).stream()
-        .filter(
-            name ->
-                classes.find(name).stream()
-                    .flatMap(shape -> shape.methods().stream())
-                    .anyMatch(method -> HookedMethods.fits(hook, method) && method.hasBody()))
+        .filter(name ->
+            classes.find(name).stream()
+                .flatMap(shape -> shape.methods().stream())
+                .anyMatch(method -> HookedMethods.fits(hook, method) && method.hasBody()))
         .sorted()
         .findFirst()
         .map(name -> ", such as " + name)

@@ -53,12 +53,11 @@ public final class ResolutionNotes {
    */
   public Map<String, Missing> skippedOperands() {
     var skipped = new LinkedHashMap<String, Missing>();
-    operands.forEach(
-        (text, found) -> {
-          if (found instanceof Missing missing && !isTestedFor(missing)) {
-            skipped.put(text, missing);
-          }
-        });
+    operands.forEach((text, found) -> {
+      if (found instanceof Missing missing && !isTestedFor(missing)) {
+        skipped.put(text, missing);
+      }
+    });
     return skipped;
   }
 

@@ -52,15 +52,14 @@ final class AbsentFields {
 
   private static List<String> onlyIn(JsonNode message, JsonNode other) {
     var names = new ArrayList<String>();
-    message.forEachEntry(
-        (key, part) -> {
-          if (!other.has(key)) {
-            names.add(key);
-          }
-          part.propertyNames().stream()
-              .filter(field -> !other.path(key).has(field))
-              .forEach(field -> names.add(key + "." + field));
-        });
+    message.forEachEntry((key, part) -> {
+      if (!other.has(key)) {
+        names.add(key);
+      }
+      part.propertyNames().stream()
+          .filter(field -> !other.path(key).has(field))
+          .forEach(field -> names.add(key + "." + field));
+    });
     return names;
   }
 }

@@ -102,11 +102,10 @@ final class TrialRun {
     search.answers(Answers.MISSED_LOG).stream()
         .filter(answer -> answer.has(Answers.MISSED_LOG) && goal.accepts(answer))
         .findFirst()
-        .map(
-            answer ->
-                answer.get(Answers.MISSED_LOG).asString().equals(Reach.LOGGER_OFF.name())
-                    ? "set the logger " + LogRoute.LOGGER + " to INFO in the server's log."
-                    : "no log was found that shows it. A server that has one needs the profile's key \"log\".")
+        .map(answer ->
+            answer.get(Answers.MISSED_LOG).asString().equals(Reach.LOGGER_OFF.name())
+                ? "set the logger " + LogRoute.LOGGER + " to INFO in the server's log."
+                : "no log was found that shows it. A server that has one needs the profile's key \"log\".")
         .ifPresent(why -> trial.say("Only standard error has shown the disclosure: " + why));
   }
 

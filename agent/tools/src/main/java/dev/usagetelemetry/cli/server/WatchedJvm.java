@@ -78,11 +78,10 @@ final class WatchedJvm {
 
   /** Returns the answer to {@code preview}, without the objects that the server has released. */
   Optional<JsonNode> previewAfterGarbageCollection() {
-    return send(
-        jvm -> {
-          jvm.collectGarbage();
-          return jvm.ask("preview");
-        });
+    return send(jvm -> {
+      jvm.collectGarbage();
+      return jvm.ask("preview");
+    });
   }
 
   private interface Request {

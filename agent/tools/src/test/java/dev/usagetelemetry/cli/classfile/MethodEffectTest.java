@@ -200,10 +200,9 @@ class MethodEffectTest {
   })
   void a_method_with_an_innocent_name_that_acts_is_told_with_its_line(String method, String what) {
     assertThat(effects.of(SERVER, method, 0))
-        .hasValueSatisfying(
-            effect ->
-                assertThat(effect)
-                    .startsWith(what)
-                    .containsPattern(" \\(MethodEffectTest.java:\\d+\\)$"));
+        .hasValueSatisfying(effect ->
+            assertThat(effect)
+                .startsWith(what)
+                .containsPattern(" \\(MethodEffectTest.java:\\d+\\)$"));
   }
 }

@@ -107,9 +107,8 @@ class BacklogTest {
 
   private List<List<String>> valuesByServer(String pointer) {
     return byServer().stream()
-        .map(
-            all ->
-                all.stream().map(kept -> kept.message().at(pointer).asString()).distinct().toList())
+        .map(all ->
+            all.stream().map(kept -> kept.message().at(pointer).asString()).distinct().toList())
         .toList();
   }
 

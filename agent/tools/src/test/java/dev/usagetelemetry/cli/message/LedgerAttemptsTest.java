@@ -118,9 +118,9 @@ class LedgerAttemptsTest extends LedgerFixture {
       delimiter = '|',
       textBlock =
           """
-      ,"service":"checkout" | with the service label checkout
-      ''                    | whether a service label left is not recorded
-      """)
+          ,"service":"checkout" | with the service label checkout
+          ''                    | whether a service label left is not recorded
+          """)
   void names_the_service_label_of_a_redirected_message(String member, String words)
       throws Exception {
     var redirected =

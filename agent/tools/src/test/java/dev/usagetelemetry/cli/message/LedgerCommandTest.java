@@ -375,10 +375,8 @@ class LedgerCommandTest extends LedgerFixture {
 
     try (var attempts = new AttemptsFile(file())) {
       assertThatExceptionOfType(Command.Failed.class)
-          .isThrownBy(
-              () ->
-                  LedgerReader.read(
-                      files, null, older -> {}, newest -> sending.send(newest, attempts)))
+          .isThrownBy(() ->
+              LedgerReader.read(files, null, older -> {}, newest -> sending.send(newest, attempts)))
           .withMessage(
               "not sent, since you have opted out by setting the environment variable "
                   + variable

@@ -36,13 +36,12 @@ class TrialRunTest {
 
   @Test
   void stops_at_once_if_the_agent_rejects_the_profile_whatever_its_name() {
-    assertThatThrownBy(
-            () ->
-                run(
-                    """
-                    printf 'Usage telemetry stays off: profile \\303\\205.json:2: expected a key\\n'
-                    exec sleep 600
-                    """))
+    assertThatThrownBy(() ->
+            run(
+                """
+                printf 'Usage telemetry stays off: profile \\303\\205.json:2: expected a key\\n'
+                exec sleep 600
+                """))
         .hasMessageStartingWith("the agent stays off in the process that the command started")
         .hasMessageEndingWith("\nUsage telemetry stays off: profile Å.json:2: expected a key");
   }

@@ -136,9 +136,8 @@ final class GroupOffsets {
 
   private static TopicPosition position(String topicId, Map<TopicPartition, Long> offsets) {
     var next = new TreeMap<String, Long>();
-    offsets.forEach(
-        (partition, offset) ->
-            next.put(TopicPosition.partition(topicId, partition.partition()), offset));
+    offsets.forEach((partition, offset) ->
+        next.put(TopicPosition.partition(topicId, partition.partition()), offset));
     return new TopicPosition(next);
   }
 

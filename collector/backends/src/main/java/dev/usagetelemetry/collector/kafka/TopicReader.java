@@ -51,11 +51,10 @@ public final class TopicReader {
    */
   public void run() throws IOException, InterruptedException {
     var clockWatch =
-        new ClockWatch(
-            () -> {
-              needsNewClients.set(true);
-              subscription.wakeUp();
-            });
+        new ClockWatch(() -> {
+          needsNewClients.set(true);
+          subscription.wakeUp();
+        });
     try (store;
         clockWatch) {
       while (stopped.getCount() > 0) {

@@ -51,18 +51,15 @@ public enum SetupDocument {
     var rules = (ArrayNode) template.at("/template/mappings/dynamic_templates");
     products.all().stream()
         .flatMap(product -> product.fields().stream())
-        .filter(
-            field ->
-                field.kind() == SchemaField.Kind.MAP
-                    || field.kind() == SchemaField.Kind.VERSION_TALLY)
+        .filter(field ->
+            field.kind() == SchemaField.Kind.MAP || field.kind() == SchemaField.Kind.VERSION_TALLY)
         .map(SchemaField::sentKey)
         .distinct()
-        .forEach(
-            column -> {
-              var rule = rules.addObject().putObject(column);
-              rule.put("path_match", "message." + column);
-              rule.putObject("mapping").put("type", "object").put("enabled", false);
-            });
+        .forEach(column -> {
+          var rule = rules.addObject().putObject(column);
+          rule.put("path_match", "message." + column);
+          rule.putObject("mapping").put("type", "object").put("enabled", false);
+        });
   }
 
   @Override

@@ -84,7 +84,8 @@ class OpenSearchResponsesTest {
         """
         {"index":{"status":400,"error":{"type":"validation_exception","reason":"Validation Failed: \
         1: this action would add [2] total %1$s, but this cluster currently has [1000]/[1000] \
-        maximum %1$s open;"}}}"""
+        maximum %1$s open;"}}}\
+        """
             .formatted(shards);
     answer("{\"items\":[" + error + "," + error + "]}");
     assertThatThrownBy(() -> new DocumentWriter(cluster).store(DAY, TWO))

@@ -53,10 +53,8 @@ final class ProductRecords {
     var current =
         byId.values().stream()
             .filter(each -> each.withdrawn() == null || each.withdrawn().isAfter(now))
-            .filter(
-                each ->
-                    each.packages().isEmpty()
-                        || each.packages().stream().anyMatch(packages::contains))
+            .filter(each ->
+                each.packages().isEmpty() || each.packages().stream().anyMatch(packages::contains))
             .toList();
     var open = new OpenRanges(current.stream().flatMap(each -> ownEntries(each).stream()).toList());
     var all =

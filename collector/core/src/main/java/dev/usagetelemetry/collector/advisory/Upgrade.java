@@ -31,19 +31,17 @@ public record Upgrade(@Nullable PlacedVersion target, List<Finding> findings) {
     var running = PlacedVersion.ofServer(part.running().version());
     var target =
         running
-            .filter(
-                version ->
-                    part.advisories().stream().anyMatch(each -> each.fixAfter(version).isPresent()))
+            .filter(version ->
+                part.advisories().stream().anyMatch(each -> each.fixAfter(version).isPresent()))
             .flatMap(version -> target(version, all));
     return new Upgrade(
         target.orElse(null),
         part.advisories().stream()
-            .map(
-                each ->
-                    new Finding(
-                        each,
-                        running.flatMap(each::fixAfter).orElse(null),
-                        target.filter(version -> isFreeOf(each, version)).isPresent()))
+            .map(each ->
+                new Finding(
+                    each,
+                    running.flatMap(each::fixAfter).orElse(null),
+                    target.filter(version -> isFreeOf(each, version)).isPresent()))
             .toList());
   }
 
@@ -53,9 +51,8 @@ public record Upgrade(@Nullable PlacedVersion target, List<Finding> findings) {
         .filter(running::isBefore)
         .sorted()
         .distinct()
-        .filter(
-            fix ->
-                all.stream().noneMatch(each -> each.affects(fix) && each.fixAfter(fix).isPresent()))
+        .filter(fix ->
+            all.stream().noneMatch(each -> each.affects(fix) && each.fixAfter(fix).isPresent()))
         .findFirst();
   }
 

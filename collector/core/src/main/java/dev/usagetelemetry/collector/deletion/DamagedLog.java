@@ -80,10 +80,9 @@ final class DamagedLog {
   private String fragments(String bytes) {
     var signs = selection.searchStrings();
     return TEXT.matcher(bytes)
-        .replaceAll(
-            run ->
-                signs.stream().anyMatch(run.group()::contains)
-                    ? "\0".repeat(run.group().length())
-                    : Matcher.quoteReplacement(run.group()));
+        .replaceAll(run ->
+            signs.stream().anyMatch(run.group()::contains)
+                ? "\0".repeat(run.group().length())
+                : Matcher.quoteReplacement(run.group()));
   }
 }

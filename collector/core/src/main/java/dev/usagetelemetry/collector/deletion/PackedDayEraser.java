@@ -77,12 +77,11 @@ final class PackedDayEraser {
       var conditions = new ArrayList<>(List.of("true"));
       messages
           .values()
-          .forEach(
-              (field, values) ->
-                  conditions.add(
-                      any(
-                          field::equals,
-                          column -> "%s::VARCHAR IN %s".formatted(column, list(values)))));
+          .forEach((field, values) ->
+              conditions.add(
+                  any(
+                      field::equals,
+                      column -> "%s::VARCHAR IN %s".formatted(column, list(values)))));
       return String.join(" AND ", conditions);
     }
     return any(deleted()::cover, column -> column + " IS NOT NULL")
@@ -112,25 +111,20 @@ final class PackedDayEraser {
         .filter(name -> !deleted().cover(StoredColumn.sentAs(name)))
         // Deleting a field also drops the column of message fingerprints, which are hashes over the
         // deleted values.
-        .filter(
-            name ->
-                selection instanceof Selection.Messages
-                    || !name.equals(MergedMessages.FINGERPRINTS))
-        .map(
-            name ->
-                name.equals(SchemaField.UNKNOWN)
-                    ? keptUnknown() + " AS " + name
-                    : DuckDb.quoteIdentifier(name))
+        .filter(name ->
+            selection instanceof Selection.Messages || !name.equals(MergedMessages.FINGERPRINTS))
+        .map(name ->
+            name.equals(SchemaField.UNKNOWN)
+                ? keptUnknown() + " AS " + name
+                : DuckDb.quoteIdentifier(name))
         .toList();
   }
 
   private String keptUnknown() {
     var isKept =
         deleted().names().stream()
-            .map(
-                name ->
-                    " AND NOT starts_with(field || '.', %s)"
-                        .formatted(DuckDb.quoteLiteral(name + ".")))
+            .map(name ->
+                " AND NOT starts_with(field || '.', %s)".formatted(DuckDb.quoteLiteral(name + ".")))
             .collect(joining());
     return "list_filter(%s, lambda field: true%s)".formatted(SchemaField.UNKNOWN, isKept);
   }

@@ -102,11 +102,10 @@ public final class DuckDb {
   public static String fileList(List<Path> files) {
     return files.stream()
         .map(Path::toString)
-        .map(
-            file ->
-                File.separatorChar == '/' && file.contains("\\")
-                    ? file
-                    : file.replaceAll("[\\[*?]", "[$0]"))
+        .map(file ->
+            File.separatorChar == '/' && file.contains("\\")
+                ? file
+                : file.replaceAll("[\\[*?]", "[$0]"))
         .map(DuckDb::quoteLiteral)
         .collect(Collectors.joining(", ", "[", "]"));
   }

@@ -15,10 +15,8 @@ public record ExpressionChunk(int first, List<String> values) {
 
   public static List<ExpressionChunk> split(List<String> all) {
     return IntStream.iterate(0, from -> from < all.size(), from -> from + CHUNK_SIZE)
-        .mapToObj(
-            from ->
-                new ExpressionChunk(
-                    from, all.subList(from, Math.min(all.size(), from + CHUNK_SIZE))))
+        .mapToObj(from ->
+            new ExpressionChunk(from, all.subList(from, Math.min(all.size(), from + CHUNK_SIZE))))
         .toList();
   }
 

@@ -21,12 +21,11 @@ public final class Tasks {
     try {
       var calls =
           inputs.stream()
-              .<Callable<T>>map(
-                  input ->
-                      () -> {
-                        task.run(input);
-                        return input;
-                      });
+              .<Callable<T>>map(input ->
+                  () -> {
+                    task.run(input);
+                    return input;
+                  });
       for (var ended : pool.invokeAll(calls.toList())) {
         ended.get();
       }

@@ -48,16 +48,16 @@ final class NodesWithoutIds {
    */
   private static final String DAYS =
       """
-    SELECT day,
-        sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
-        sum(if(age = 3, low, 0)), sum(if(age = 4, low, 0)),
-        sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0)),
-        sum(if(age = 3, high, 0)), sum(if(age = 4, high, 0))
-      FROM (
-      SELECT day, uptime // 86400 AS age, sum(_weight) AS low, sum(_max_weight) AS high
-      FROM messages GROUP BY 1, 2)
-    GROUP BY 1
-    """;
+      SELECT day,
+          sum(low), sum(if(age = 0, low, 0)), sum(if(age = 1, low, 0)), sum(if(age = 2, low, 0)),
+          sum(if(age = 3, low, 0)), sum(if(age = 4, low, 0)),
+          sum(high), sum(if(age = 0, high, 0)), sum(if(age = 1, high, 0)), sum(if(age = 2, high, 0)),
+          sum(if(age = 3, high, 0)), sum(if(age = 4, high, 0))
+        FROM (
+        SELECT day, uptime // 86400 AS age, sum(_weight) AS low, sum(_max_weight) AS high
+        FROM messages GROUP BY 1, 2)
+      GROUP BY 1
+      """;
 
   /**
    * The probability that a server's restart and its old process's daily report both fall into a
@@ -208,11 +208,10 @@ final class NodesWithoutIds {
 
   private double mostEndingEarly(DaySpan span) {
     return span.dates().stream()
-        .mapToDouble(
-            day ->
-                IntStream.range(1, LONG_RUNNING)
-                    .mapToDouble(age -> endingEarly(day, age).orElse(0))
-                    .sum())
+        .mapToDouble(day ->
+            IntStream.range(1, LONG_RUNNING)
+                .mapToDouble(age -> endingEarly(day, age).orElse(0))
+                .sum())
         .max()
         .orElse(0);
   }

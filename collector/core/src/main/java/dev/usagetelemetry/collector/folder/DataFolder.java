@@ -267,16 +267,14 @@ public final class DataFolder {
    */
   public List<Path> leftovers(Predicate<LocalDate> days) throws IOException {
     return list(root).stream()
-        .filter(
-            file ->
-                day(file, BESIDE_A_DAY)
-                    .filter(days)
-                    .filter(
-                        day ->
-                            day(file, DAMAGED_DAY).isPresent()
-                                || file.toString().endsWith(".new")
-                                || Files.notExists(openDay(day)))
-                    .isPresent())
+        .filter(file ->
+            day(file, BESIDE_A_DAY)
+                .filter(days)
+                .filter(day ->
+                    day(file, DAMAGED_DAY).isPresent()
+                        || file.toString().endsWith(".new")
+                        || Files.notExists(openDay(day)))
+                .isPresent())
         .toList();
   }
 

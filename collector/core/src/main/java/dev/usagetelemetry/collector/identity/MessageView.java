@@ -47,18 +47,16 @@ public final class MessageView {
     var messages = PackedDays.of(connection, product, files);
     var types = DuckDb.columns(connection, messages);
     var columns = new ArrayList<String>();
-    types.forEach(
-        (column, type) -> {
-          if (NEEDED.getOrDefault(column, type).equals(type)) {
-            columns.add(DuckDb.quoteIdentifier(column));
-          }
-        });
-    NEEDED.forEach(
-        (column, type) -> {
-          if (!type.equals(types.get(column))) {
-            columns.add("NULL::%s AS %s".formatted(type, column));
-          }
-        });
+    types.forEach((column, type) -> {
+      if (NEEDED.getOrDefault(column, type).equals(type)) {
+        columns.add(DuckDb.quoteIdentifier(column));
+      }
+    });
+    NEEDED.forEach((column, type) -> {
+      if (!type.equals(types.get(column))) {
+        columns.add("NULL::%s AS %s".formatted(type, column));
+      }
+    });
     return Relation.of(connection, "SELECT " + String.join(", ", columns) + " FROM " + messages);
   }
 }

@@ -134,11 +134,10 @@ public final class Intake {
     var held = new HeldBytes(bytesInProgress);
     return MessageBody.of(request, vertx, post.maxBytes(), held)
         .compose(body -> store(post, body, held))
-        .eventually(
-            () -> {
-              requestsInProgress.decrementAndGet();
-              return Future.succeededFuture();
-            });
+        .eventually(() -> {
+          requestsInProgress.decrementAndGet();
+          return Future.succeededFuture();
+        });
   }
 
   private Future<Reply> store(Post post, Buffer body, HeldBytes held) {

@@ -51,16 +51,14 @@ final class MessageBody {
               vertx.setTimer(1_000, answered -> body.stop());
             });
     request.handler(body::add);
-    request.exceptionHandler(
-        gone -> {
-          vertx.cancelTimer(timer);
-          body.refuse(gone);
-        });
-    request.endHandler(
-        end -> {
-          vertx.cancelTimer(timer);
-          body.whole.tryComplete(body.received);
-        });
+    request.exceptionHandler(gone -> {
+      vertx.cancelTimer(timer);
+      body.refuse(gone);
+    });
+    request.endHandler(end -> {
+      vertx.cancelTimer(timer);
+      body.whole.tryComplete(body.received);
+    });
     if (length(request) > maxBytes) {
       body.refuse(RefusedRequest.tooLong(maxBytes));
     } else if (request.headers().contains(HttpHeaders.EXPECT, HttpHeaders.CONTINUE, true)) {

@@ -132,11 +132,10 @@ final class Refusals {
         pending.add(
             store
                 .store(RefusedCounts.message(product, count))
-                .exceptionally(
-                    later -> {
-                      keep.run();
-                      return null;
-                    })
+                .exceptionally(later -> {
+                  keep.run();
+                  return null;
+                })
                 .toCompletableFuture());
       } catch (NotStored later) {
         keep.run();

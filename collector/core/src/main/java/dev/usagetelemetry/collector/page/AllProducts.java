@@ -187,11 +187,10 @@ record AllProducts(Figures figures, Inventory inventory) {
   List<String> notes() {
     var included = servers().stream().map(line -> line.item().product()).toList();
     return figures.products().stream()
-        .flatMap(
-            product ->
-                PageNotes.of(figures, product)
-                    .inAllProducts(product, included.contains(product.id()))
-                    .stream())
+        .flatMap(product ->
+            PageNotes.of(figures, product)
+                .inAllProducts(product, included.contains(product.id()))
+                .stream())
         .toList();
   }
 

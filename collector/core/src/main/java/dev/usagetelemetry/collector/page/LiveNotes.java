@@ -46,10 +46,9 @@ record LiveNotes(
 
   List<String> refused() {
     return refusals.stream()
-        .map(
-            each ->
-                "On %s, a message was refused with %d: %s."
-                    .formatted(DAY_AND_TIME.format(each.time()), each.status(), each.advice()))
+        .map(each ->
+            "On %s, a message was refused with %d: %s."
+                .formatted(DAY_AND_TIME.format(each.time()), each.status(), each.advice()))
         .toList();
   }
 

@@ -69,12 +69,11 @@ public final class Page {
   public static String json(Figures figures) {
     var products =
         figures.products().stream()
-            .map(
-                product ->
-                    product.withCharts(
-                        product.charts().stream().map(Chart::withoutHiddenBar).toList(),
-                        product.crosses(),
-                        product.trends()))
+            .map(product ->
+                product.withCharts(
+                    product.charts().stream().map(Chart::withoutHiddenBar).toList(),
+                    product.crosses(),
+                    product.trends()))
             .toList();
     return JsonMapper.shared().writeValueAsString(figures.withProducts(products)) + "\n";
   }

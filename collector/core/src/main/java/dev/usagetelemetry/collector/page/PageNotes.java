@@ -34,11 +34,10 @@ record PageNotes(List<Note> notes, List<String> above, LocalDate today) {
    */
   static List<String> gaps(Figures figures) {
     return new PageNotes(figures.notes(), List.of(), figures.made())
-        .words(
-            note ->
-                note.cause() == Note.Cause.DAMAGED_DAYS
-                    || note.cause() == Note.Cause.FUTURE_DAYS
-                    || note.cause() == Note.Cause.TODAY_MISSING);
+        .words(note ->
+            note.cause() == Note.Cause.DAMAGED_DAYS
+                || note.cause() == Note.Cause.FUTURE_DAYS
+                || note.cause() == Note.Cause.TODAY_MISSING);
   }
 
   /**
@@ -84,12 +83,11 @@ record PageNotes(List<Note> notes, List<String> above, LocalDate today) {
    */
   List<String> inAllProducts(Figures.ProductFigures product, boolean isIncluded) {
     var words =
-        words(
-            note ->
-                isIncluded
-                    ? (isStop(note) || note.cause() == Note.Cause.FEW_MESSAGES)
-                        && !above.contains(note.words())
-                    : isStop(note) || note.cause() == Note.Cause.LARGE_INSTALLATION);
+        words(note ->
+            isIncluded
+                ? (isStop(note) || note.cause() == Note.Cause.FEW_MESSAGES)
+                    && !above.contains(note.words())
+                : isStop(note) || note.cause() == Note.Cause.LARGE_INSTALLATION);
     return words.stream()
         .map(each -> product.name() + (isIncluded ? ": " : " is not counted here. ") + each)
         .toList();
@@ -120,10 +118,9 @@ record PageNotes(List<Note> notes, List<String> above, LocalDate today) {
 
   List<String> beside(Chart chart) {
     var isOverTime = chart.kind() == Chart.Kind.LINE || chart.kind() == Chart.Kind.STACK;
-    return words(
-        note ->
-            note.isAbout(chart.id())
-                || (isOverTime && note.cause() == Note.Cause.EARLIER_FEW_MESSAGES));
+    return words(note ->
+        note.isAbout(chart.id())
+            || (isOverTime && note.cause() == Note.Cause.EARLIER_FEW_MESSAGES));
   }
 
   /**

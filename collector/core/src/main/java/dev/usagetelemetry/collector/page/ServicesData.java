@@ -74,10 +74,9 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
               .toList();
       var vulnerable =
           stack.vulnerable().stream()
-              .map(
-                  each ->
-                      upgrades.computeIfAbsent(
-                          each.upgrade(), none -> index(parts, part(each, findings))))
+              .map(each ->
+                  upgrades.computeIfAbsent(
+                      each.upgrade(), none -> index(parts, part(each, findings))))
               .toList();
       rows.add(
           new Row(

@@ -115,10 +115,8 @@ record WhoIsExposed(Exposure exposure, Figure total, Amount.Format format) {
 
   List<Finding> findings() {
     return exposure.advisories().stream()
-        .map(
-            each ->
-                new Finding(
-                    each, word(each.severity()), format.of(shareOf(each), exposure.among())))
+        .map(each ->
+            new Finding(each, word(each.severity()), format.of(shareOf(each), exposure.among())))
         .toList();
   }
 

@@ -45,10 +45,9 @@ public final class PackedMessages implements Days {
 
   public static NavigableMap<LocalDate, Path> byDay(List<Path> files) {
     var days = new TreeMap<LocalDate, Path>();
-    files.forEach(
-        file ->
-            days.put(
-                LocalDate.parse(String.valueOf(file.getFileName()).replace(".parquet", "")), file));
+    files.forEach(file ->
+        days.put(
+            LocalDate.parse(String.valueOf(file.getFileName()).replace(".parquet", "")), file));
     return days;
   }
 
@@ -123,11 +122,9 @@ public final class PackedMessages implements Days {
     var missing =
         product.fields().stream()
             .filter(field -> !field.isNode() && !stored.contains(field.column()))
-            .map(
-                field ->
-                    ", NULL::%s AS %s"
-                        .formatted(
-                            PackedDays.typeOf(field), DuckDb.quoteIdentifier(field.column())))
+            .map(field ->
+                ", NULL::%s AS %s"
+                    .formatted(PackedDays.typeOf(field), DuckDb.quoteIdentifier(field.column())))
             .collect(Collectors.joining());
     return missing.isEmpty() ? view : view.derive("SELECT *%s FROM %s".formatted(missing, view));
   }

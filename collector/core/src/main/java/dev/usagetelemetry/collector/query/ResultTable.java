@@ -66,11 +66,10 @@ public record ResultTable(
             .map(String::valueOf)
             .collect(toSet());
     return notes.stream()
-        .filter(
-            note ->
-                note.field().isEmpty()
-                    || sql.contains("'" + note.field())
-                    || texts.stream().anyMatch(note::isAbout))
+        .filter(note ->
+            note.field().isEmpty()
+                || sql.contains("'" + note.field())
+                || texts.stream().anyMatch(note::isAbout))
         .toList();
   }
 

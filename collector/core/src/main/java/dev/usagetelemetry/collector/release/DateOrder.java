@@ -35,13 +35,12 @@ final class DateOrder {
    */
   String settle(String line) {
     return DATE.matcher(line)
-        .replaceAll(
-            date -> {
-              var isDayFirst = dayFirst.contains(date.group(2));
-              return isDayFirst == monthFirst.contains(date.group(2))
-                  ? date.group()
-                  : read(date, isDayFirst).map(LocalDate::toString).orElse(date.group());
-            });
+        .replaceAll(date -> {
+          var isDayFirst = dayFirst.contains(date.group(2));
+          return isDayFirst == monthFirst.contains(date.group(2))
+              ? date.group()
+              : read(date, isDayFirst).map(LocalDate::toString).orElse(date.group());
+        });
   }
 
   private static Optional<LocalDate> read(MatchResult date, boolean isDayFirst) {

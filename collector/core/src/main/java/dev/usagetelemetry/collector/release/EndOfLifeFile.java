@@ -126,10 +126,9 @@ final class EndOfLifeFile {
       var subject =
           subjects
               .named(name)
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          file + " names no product: give it the name of one, as in tomcat.json"));
+              .orElseThrow(() ->
+                  new IOException(
+                      file + " names no product: give it the name of one, as in tomcat.json"));
       add(subject, cycles, false);
     }
   }

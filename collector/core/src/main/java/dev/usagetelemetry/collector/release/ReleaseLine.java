@@ -54,12 +54,11 @@ public record ReleaseLine(
     return Stream.concat(support.keySet().stream(), newest.keySet().stream())
         .distinct()
         .sorted(order.reversed())
-        .map(
-            numbers -> {
-              var known = support.getOrDefault(numbers, Release.unlisted(numbers));
-              return new ReleaseLine(
-                  numbers, newest.get(numbers), known.supportEnds(), known.undated());
-            })
+        .map(numbers -> {
+          var known = support.getOrDefault(numbers, Release.unlisted(numbers));
+          return new ReleaseLine(
+              numbers, newest.get(numbers), known.supportEnds(), known.undated());
+        })
         .toList();
   }
 
@@ -74,10 +73,7 @@ public record ReleaseLine(
         .skip(1)
         .filter(listed::contains)
         .findFirst()
-        .or(
-            () ->
-                numbers.size() > 2
-                    ? Optional.of(numbers.get(numbers.size() - 2))
-                    : Optional.empty());
+        .or(() ->
+            numbers.size() > 2 ? Optional.of(numbers.get(numbers.size() - 2)) : Optional.empty());
   }
 }

@@ -115,13 +115,12 @@ public final class ReleasedVersions {
       }
     }
     entries.forEach(entry -> released.add(entry.subject().id(), entry.release()));
-    released.products.forEach(
-        (id, listed) -> {
-          if (Stream.concat(listed.versions().values().stream(), listed.lines().values().stream())
-              .anyMatch(Release::statesSupport)) {
-            released.withDates.add(id);
-          }
-        });
+    released.products.forEach((id, listed) -> {
+      if (Stream.concat(listed.versions().values().stream(), listed.lines().values().stream())
+          .anyMatch(Release::statesSupport)) {
+        released.withDates.add(id);
+      }
+    });
     return released;
   }
 
@@ -253,11 +252,10 @@ public final class ReleasedVersions {
     var listed = listed(product);
     var plain = plain(version);
     return Optional.ofNullable(listed.versions().get(plain))
-        .or(
-            () ->
-                PlacedVersion.of(plain)
-                    .filter(placed -> !VersionNumbers.isLine(plain))
-                    .map(listed.spellings()::get))
+        .or(() ->
+            PlacedVersion.of(plain)
+                .filter(placed -> !VersionNumbers.isLine(plain))
+                .map(listed.spellings()::get))
         .map(release -> line(product, version).map(release::in).orElse(release));
   }
 

@@ -46,11 +46,10 @@ public final class AllowedValues {
       hasKeys = true;
       schema
           .path("properties")
-          .forEachEntry(
-              (key, inner) ->
-                  below
-                      .computeIfAbsent(key, none -> new AllowedValues())
-                      .add(inner, document, compiled));
+          .forEachEntry((key, inner) ->
+              below
+                  .computeIfAbsent(key, none -> new AllowedValues())
+                  .add(inner, document, compiled));
     } else if (schema.has("enum")) {
       schema.path("enum").forEach(word -> words.add(word.stringValue()));
     } else {

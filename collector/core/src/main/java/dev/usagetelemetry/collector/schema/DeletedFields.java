@@ -90,14 +90,13 @@ public record DeletedFields(List<String> names) {
     var schema = release.deepCopy();
     release
         .path(PROPERTIES)
-        .forEachEntry(
-            (key, section) -> {
-              if (areIn(key)
-                  && section.get(PROPERTIES) instanceof ObjectNode fields
-                  && fields.isEmpty()) {
-                remove(schema, List.of(key));
-              }
-            });
+        .forEachEntry((key, section) -> {
+          if (areIn(key)
+              && section.get(PROPERTIES) instanceof ObjectNode fields
+              && fields.isEmpty()) {
+            remove(schema, List.of(key));
+          }
+        });
     return schema;
   }
 

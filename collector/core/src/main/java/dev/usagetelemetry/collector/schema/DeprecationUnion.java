@@ -42,14 +42,13 @@ final class DeprecationUnion {
           found.add(new Deprecation(path, shownBy, each.word(), each.removal(), each.instead()));
         }
       }
-      united.forEach(
-          (own, field) -> {
-            decided.add(field.path());
-            own.words().forEach(word -> decided.add(path(field, word)));
-            if (field.isToken()) {
-              decided.add(field.path().subList(0, 1));
-            }
-          });
+      united.forEach((own, field) -> {
+        decided.add(field.path());
+        own.words().forEach(word -> decided.add(path(field, word)));
+        if (field.isToken()) {
+          decided.add(field.path().subList(0, 1));
+        }
+      });
     }
     return List.copyOf(found);
   }

@@ -73,18 +73,17 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
     if (!byVersion.isEmpty()) {
       eras.add(new Era(filled(Stream.of()), earliest, false));
     }
-    byVersion.forEach(
-        (version, own) -> {
-          eras.add(new Era(version, own, true));
-          var nextLine = filled(Stream.of(version.get(0), version.get(1) + 1));
-          var next = byVersion.higherEntry(version);
-          if (next == null || ORDER.compare(nextLine, next.getKey()) < 0) {
-            var neighbors = new HashSet<>(own);
-            neighbors.addAll(undated);
-            neighbors.addAll(next == null ? Set.of() : next.getValue());
-            eras.add(new Era(nextLine, neighbors, false));
-          }
-        });
+    byVersion.forEach((version, own) -> {
+      eras.add(new Era(version, own, true));
+      var nextLine = filled(Stream.of(version.get(0), version.get(1) + 1));
+      var next = byVersion.higherEntry(version);
+      if (next == null || ORDER.compare(nextLine, next.getKey()) < 0) {
+        var neighbors = new HashSet<>(own);
+        neighbors.addAll(undated);
+        neighbors.addAll(next == null ? Set.of() : next.getValue());
+        eras.add(new Era(nextLine, neighbors, false));
+      }
+    });
     return List.copyOf(eras);
   }
 }

@@ -96,11 +96,10 @@ public final class Products {
     return byId.values().stream()
         .filter(each -> letters(each.id()).equals(wanted) || letters(each.name()).equals(wanted))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no product %s, only %s"
-                        .formatted(typed, String.join(", ", byId.keySet()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no product %s, only %s"
+                    .formatted(typed, String.join(", ", byId.keySet()))));
   }
 
   private static String letters(String name) {
@@ -186,12 +185,8 @@ public final class Products {
     return Optional.ofNullable(known.get(id))
         .map(Product::name)
         .or(() -> Optional.ofNullable(components().get(id)))
-        .or(
-            () ->
-                libraries().stream()
-                    .filter(each -> each.id().equals(id))
-                    .map(Library::name)
-                    .findAny())
+        .or(() ->
+            libraries().stream().filter(each -> each.id().equals(id)).map(Library::name).findAny())
         .orElse(id);
   }
 

@@ -48,14 +48,13 @@ final class SchemaFile {
     }
     var result = JsonNodeFactory.instance.objectNode();
     target.forEachEntry(result::set);
-    patch.forEachEntry(
-        (key, change) -> {
-          if (change.isNull()) {
-            result.remove(key);
-          } else {
-            result.set(key, patched(target.path(key), change));
-          }
-        });
+    patch.forEachEntry((key, change) -> {
+      if (change.isNull()) {
+        result.remove(key);
+      } else {
+        result.set(key, patched(target.path(key), change));
+      }
+    });
     return result;
   }
 }

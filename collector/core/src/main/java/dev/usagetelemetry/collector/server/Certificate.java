@@ -76,11 +76,10 @@ final class Certificate {
       if (!changed.equals(read)) {
         server
             .updateSSLOptions(options(), true)
-            .onSuccess(
-                done -> {
-                  read = changed;
-                  LOG.info("The certificate was renewed");
-                })
+            .onSuccess(done -> {
+              read = changed;
+              LOG.info("The certificate was renewed");
+            })
             .onFailure(failure -> LOG.warn("The new certificate cannot be used", failure));
       }
     } catch (IOException unusable) {

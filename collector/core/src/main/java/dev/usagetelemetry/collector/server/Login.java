@@ -67,14 +67,13 @@ final class Login {
     var oldUses = new OldTokenLog();
     var handler =
         SimpleAuthenticationHandler.create()
-            .authenticate(
-                context -> {
-                  var given = bearer(credentials(context.request()));
-                  var admitted = check(token, given);
-                  return admitted.failed() && old != null
-                      ? check(old, given).onSuccess(sender -> oldUses.note())
-                      : admitted;
-                });
+            .authenticate(context -> {
+              var given = bearer(credentials(context.request()));
+              var admitted = check(token, given);
+              return admitted.failed() && old != null
+                  ? check(old, given).onSuccess(sender -> oldUses.note())
+                  : admitted;
+            });
     return new Login(
         vertx,
         senders,

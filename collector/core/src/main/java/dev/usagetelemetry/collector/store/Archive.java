@@ -182,9 +182,8 @@ public final class Archive {
         if (connection != null) {
           copies
               .of(connection, day, this::warnIfUnknown)
-              .forEach(
-                  (product, file) ->
-                      open.computeIfAbsent(product, none -> new ArrayList<>()).add(file));
+              .forEach((product, file) ->
+                  open.computeIfAbsent(product, none -> new ArrayList<>()).add(file));
         }
       } catch (IOException failure) {
         throw Disk.explains(failure, data) ? new DiskFull(data, failure) : failure;

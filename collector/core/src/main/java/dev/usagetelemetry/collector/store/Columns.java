@@ -86,14 +86,11 @@ final class Columns {
     taken.addAll(List.of("day", "node"));
     taken.addAll(named.values());
     var columns = new ArrayList<String>();
-    values.forEach(
-        (column, value) -> {
-          var name = named.get(column);
-          columns.add(
-              value
-                  + " AS "
-                  + DuckDb.quoteIdentifier(name == null ? column.takeName(taken) : name));
-        });
+    values.forEach((column, value) -> {
+      var name = named.get(column);
+      columns.add(
+          value + " AS " + DuckDb.quoteIdentifier(name == null ? column.takeName(taken) : name));
+    });
     return String.join(", ", columns);
   }
 

@@ -86,13 +86,10 @@ public final class DamagedFiles {
       }
     }
     var intact = new TreeMap<String, List<Path>>();
-    files.forEach(
-        (product, days) ->
-            intact.put(
-                product,
-                days.stream()
-                    .filter(file -> !known.contains(file) && Files.exists(file))
-                    .toList()));
+    files.forEach((product, days) ->
+        intact.put(
+            product,
+            days.stream().filter(file -> !known.contains(file) && Files.exists(file)).toList()));
     intact.values().removeIf(List::isEmpty);
     return intact;
   }

@@ -52,10 +52,8 @@ public final class Eras {
     var own = Stream.of(numbers.group(1).split("\\.", -1)).mapToLong(Long::parseLong).toArray();
     var filled = Arrays.copyOf(own, Era.LENGTH);
     return eras.stream()
-        .filter(
-            era ->
-                Arrays.compare(era.from().stream().mapToLong(Long::longValue).toArray(), filled)
-                    <= 0)
+        .filter(era ->
+            Arrays.compare(era.from().stream().mapToLong(Long::longValue).toArray(), filled) <= 0)
         .reduce((earlier, later) -> later)
         .orElseThrow();
   }

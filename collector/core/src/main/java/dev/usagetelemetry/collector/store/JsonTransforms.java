@@ -55,10 +55,9 @@ final class JsonTransforms {
    */
   String select() {
     return IntStream.range(0, structures.size())
-        .mapToObj(
-            call ->
-                "json_transform(body, %s) AS %s"
-                    .formatted(DuckDb.quoteLiteral(structures.get(call)), name(call)))
+        .mapToObj(call ->
+            "json_transform(body, %s) AS %s"
+                .formatted(DuckDb.quoteLiteral(structures.get(call)), name(call)))
         .collect(joining(", "));
   }
 

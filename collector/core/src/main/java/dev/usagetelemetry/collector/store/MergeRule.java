@@ -48,12 +48,10 @@ final class MergeRule {
     LongBinaryOperator uses = isCoarse && Precision.isCoarse(earlier) ? Math::max : MergeRule::add;
     if (countsFit) {
       countersOf(later)
-          .forEach(
-              (path, meaning) -> {
-                combine(
-                    earlier, later, path, meaning == SchemaField.Meaning.PEAK ? Math::max : uses);
-                keepLoss(earlier, later, path);
-              });
+          .forEach((path, meaning) -> {
+            combine(earlier, later, path, meaning == SchemaField.Meaning.PEAK ? Math::max : uses);
+            keepLoss(earlier, later, path);
+          });
     }
     if (countsFit && earlier.has(SchemaField.COUNTED_FOR)) {
       later.put(

@@ -172,12 +172,11 @@ public final class MergedMessages {
   private static ObjectNode asMessage(ObjectNode row) {
     var message = JsonNodeFactory.instance.objectNode();
     row.remove(List.of("day", "node"));
-    row.forEachEntry(
-        (column, value) -> {
-          if (!value.isNull()) {
-            MergeRule.set(message, List.of(StoredColumn.sentAs(column).split("\\.", -1)), value);
-          }
-        });
+    row.forEachEntry((column, value) -> {
+      if (!value.isNull()) {
+        MergeRule.set(message, List.of(StoredColumn.sentAs(column).split("\\.", -1)), value);
+      }
+    });
     return message;
   }
 

@@ -142,21 +142,20 @@ public final class PackedDays {
     var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     product.fields().forEach(field -> taken.add(field.column()));
     var columns = new LinkedHashMap<String, String>();
-    stored.forEach(
-        (column, value) -> {
-          var fields = byColumn.getOrDefault(column, List.of());
-          fields.forEach(field -> columns.put(field.column(), value(field, value)));
-          if (fields.isEmpty() && !column.sentAs().equals(MergedMessages.FINGERPRINTS)) {
-            columns.put(column.takeName(taken), value);
-          } else if (fields.size() > 1 && fields.get(0).kind() != Kind.WORD) {
-            columns.put(
-                fields.get(0).column() + UNASSIGNED,
-                only(
-                    era -> fields.stream().noneMatch(field -> history.owns(era, field)),
-                    reported(fields, value),
-                    "NULL"));
-          }
-        });
+    stored.forEach((column, value) -> {
+      var fields = byColumn.getOrDefault(column, List.of());
+      fields.forEach(field -> columns.put(field.column(), value(field, value)));
+      if (fields.isEmpty() && !column.sentAs().equals(MergedMessages.FINGERPRINTS)) {
+        columns.put(column.takeName(taken), value);
+      } else if (fields.size() > 1 && fields.get(0).kind() != Kind.WORD) {
+        columns.put(
+            fields.get(0).column() + UNASSIGNED,
+            only(
+                era -> fields.stream().noneMatch(field -> history.owns(era, field)),
+                reported(fields, value),
+                "NULL"));
+      }
+    });
     return columns.entrySet().stream()
         .map(each -> each.getValue() + " AS " + DuckDb.quoteIdentifier(each.getKey()))
         .collect(joining(", "));

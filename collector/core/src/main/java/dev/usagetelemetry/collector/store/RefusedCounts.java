@@ -27,8 +27,8 @@ public final class RefusedCounts {
       Products.read(
           ID,
           """
-      {"properties": {"product": {"type": "string"}, "refused": {"type": "integer"}}}
-      """);
+          {"properties": {"product": {"type": "string"}, "refused": {"type": "integer"}}}
+          """);
 
   private RefusedCounts() {}
 

@@ -56,11 +56,10 @@ class FixesTest {
    */
   static int checkEachVersion(Map<String, List<String>> records, Path folder) throws Exception {
     var json = new StringBuilder();
-    records.forEach(
-        (id, ranges) -> {
-          var affected = ranges.stream().map(events -> Osv.affected("", events));
-          json.append(Osv.with(id, "", affected.toArray(String[]::new)));
-        });
+    records.forEach((id, ranges) -> {
+      var affected = ranges.stream().map(events -> Osv.affected("", events));
+      json.append(Osv.with(id, "", affected.toArray(String[]::new)));
+    });
     var schema = Path.of(FixesTest.class.getResource("/shop.json").toURI());
     var file = Files.writeString(folder.resolve("osv.json"), json);
     var advisories = Osv.read("shop", file, KnownComponents.with(List.of(schema)), warning -> {});

@@ -16,30 +16,26 @@ enum Loss {
   ALL_RECORDS_OF_THE_VENDOR(shop -> shop.ownRecords.clear()),
   ALL_RECORDS_OF_A_COMPONENT(shop -> shop.export.remove("CVE-2026-2")),
   ALL_RECORDS_OF_A_LIBRARY(shop -> shop.export.remove("CVE-2026-5")),
-  THE_END_OF_A_RECORD(
-      shop -> {
-        var other =
-            Osv.about("CVE-2026-7", "low", "com.example:logger", "introduced=1.0 fixed=1.1");
-        shop.export.put("CVE-2026-7", other);
-        shop.export.computeIfPresent("CVE-2026-5", (id, text) -> text.substring(0, 60));
-      }),
-  THE_DAY_OF_A_USE(
-      shop -> {
-        shop.isLost = flaw -> flaw.kind == Flaw.Kind.USE;
-        shop.damagedDay = Shop.TODAY.minusDays(2);
-        shop.cleanDay = Shop.TODAY.minusDays(1);
-      }),
+  THE_END_OF_A_RECORD(shop -> {
+    var other = Osv.about("CVE-2026-7", "low", "com.example:logger", "introduced=1.0 fixed=1.1");
+    shop.export.put("CVE-2026-7", other);
+    shop.export.computeIfPresent("CVE-2026-5", (id, text) -> text.substring(0, 60));
+  }),
+  THE_DAY_OF_A_USE(shop -> {
+    shop.isLost = flaw -> flaw.kind == Flaw.Kind.USE;
+    shop.damagedDay = Shop.TODAY.minusDays(2);
+    shop.cleanDay = Shop.TODAY.minusDays(1);
+  }),
   THE_DAY_ON_WHICH_A_RISK_BEGAN(damage(Shop.TODAY.minusDays(1), Shop.TODAY.minusDays(2))),
   THE_OPEN_DAY(damage(Shop.TODAY, Shop.TODAY.minusDays(1))),
   THE_ONLY_DAY_OF_A_SERVICE(damage(Shop.TODAY.minusDays(3), null)),
   THE_RIGHT_TIME(shop -> shop.hasFutureDay = true),
   THE_SECTIONS_THAT_A_POLICY_OMITS(
       censor(message -> message.remove(List.of("components", "uptime")))),
-  THE_PRODUCT_IN_AN_EXPORT(
-      shop -> {
-        shop.isOwnFolderGiven = false;
-        shop.isExportGivenForShop = true;
-      }),
+  THE_PRODUCT_IN_AN_EXPORT(shop -> {
+    shop.isOwnFolderGiven = false;
+    shop.isExportGivenForShop = true;
+  }),
   THE_RANGE_OF_A_RECORD(
       shop -> shop.export.replaceAll((id, text) -> text.replace("ECOSYSTEM", "GIT"))),
   THE_VERSION_OF_THE_PRODUCT(censor(message -> message.remove("version"))),
@@ -53,22 +49,20 @@ enum Loss {
   THE_DATES_OF_A_LIBRARY(withoutDates("engine")),
   THE_DATES_OF_JAVA(withoutDates("java")),
   THE_SCHEMA_FOR_A_DAY(shop -> shop.hasSchemaInTime = false),
-  THE_SCHEMA_FOR_GOOD(
-      shop -> {
-        shop.hasSchemaInTime = false;
-        shop.hasSchemaAtLast = false;
-      }),
+  THE_SCHEMA_FOR_GOOD(shop -> {
+    shop.hasSchemaInTime = false;
+    shop.hasSchemaAtLast = false;
+  }),
   THE_CONSENT_TO_FIELDS(
       censor(message -> message.remove(List.of("configuration", "libraries", "commands")))),
-  THE_CONSENT_TO_LATER_TOKENS(
-      shop -> {
-        shop.asksForOptIn = true;
-        shop.censor =
-            message -> {
-              message.withObjectProperty("commands").remove("Later");
-              message.withObjectProperty("libraries").remove("Parser");
-            };
-      });
+  THE_CONSENT_TO_LATER_TOKENS(shop -> {
+    shop.asksForOptIn = true;
+    shop.censor =
+        message -> {
+          message.withObjectProperty("commands").remove("Later");
+          message.withObjectProperty("libraries").remove("Parser");
+        };
+  });
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   final Consumer<Shop> change;

@@ -195,11 +195,10 @@ class LostKnowledgeTest {
             Stream.concat(
                 Stream.of(said.notices()), said.notices().path("components").valueStream()))
         .as("each part of Shop has an advisory, so no whole list of them is without a range")
-        .noneMatch(
-            part ->
-                part.has("advisories")
-                    && !part.has("incomplete")
-                    && part.findValue("introduced") == null);
+        .noneMatch(part ->
+            part.has("advisories")
+                && !part.has("incomplete")
+                && part.findValue("introduced") == null);
   }
 
   private static void judgeService(Outputs said, Flaw flaw, String name) {
@@ -266,16 +265,14 @@ class LostKnowledgeTest {
         .doesNotContain(0.0);
     assertThat(
             rows(said, "exposure")
-                .filter(
-                    row ->
-                        row.path("state").asString().equals("affected")
-                            && Set.of("", "critical").contains(row.path("severity").asString(""))))
+                .filter(row ->
+                    row.path("state").asString().equals("affected")
+                        && Set.of("", "critical").contains(row.path("severity").asString(""))))
         .noneMatch(row -> row.path("count").asInt(-1) == 0);
     assertThat(
             rows(said, "fleet_answers")
-                .filter(
-                    row ->
-                        Set.of("exposed", "unsupported").contains(row.path("question").asString())))
+                .filter(row ->
+                    Set.of("exposed", "unsupported").contains(row.path("question").asString())))
         .noneMatch(row -> row.path("nodes").asInt(-1) == 0);
   }
 

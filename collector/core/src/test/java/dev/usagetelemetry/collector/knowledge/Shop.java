@@ -142,10 +142,9 @@ final class Shop {
 
     var tables =
         Exports.TABLES.stream()
-            .map(
-                table ->
-                    "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
-                        .formatted(table.name()))
+            .map(table ->
+                "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
+                    .formatted(table.name()))
             .collect(joining(" UNION ALL "));
     var query = new Query(data, products, files -> figures, threshold);
     var rows = new ArrayList<>(query.answer(tables, Map.of(), TODAY).rows());

@@ -205,9 +205,8 @@ final class Active {
   private double seeming(Installation one, Unit unit) {
     var busiest =
         one.week.stream().collect(groupingBy(Message::day)).values().stream()
-            .mapToDouble(
-                day ->
-                    unit == Unit.NODES ? day.size() : Math.max(1, world.seeming(day, each -> true)))
+            .mapToDouble(day ->
+                unit == Unit.NODES ? day.size() : Math.max(1, world.seeming(day, each -> true)))
             .max()
             .orElse(0);
     return busiest * (world.hidesNothing() ? 3 : 2);

@@ -105,10 +105,9 @@ final class ChangeChecks {
             .chart("installations")
             .path("rows")
             .valueStream()
-            .anyMatch(
-                row ->
-                    week.contains(row.get(0).asString())
-                        && row.get(1).asLong(0) == installations.asLong()),
+            .anyMatch(row ->
+                week.contains(row.get(0).asString())
+                    && row.get(1).asLong(0) == installations.asLong()),
         "a typical day until " + until,
         installations);
   }

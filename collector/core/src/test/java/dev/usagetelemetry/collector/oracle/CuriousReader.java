@@ -118,14 +118,13 @@ final class CuriousReader {
     var rest = oracle.allNodes - GroupChecks.total(chart);
     var hidden = Oracle.group(field, "other", Oracle.labels(chart));
     return bars.stream()
-        .map(
-            bar -> {
-              var both = bar.who.or(hidden);
-              var sum = bar.nodes.asLong() + rest;
-              return Verdict.count(oracle.active.lastingNodes(), both) == sum
-                  ? new Bar(bar.name + " or other", both, LongNode.valueOf(sum))
-                  : bar;
-            })
+        .map(bar -> {
+          var both = bar.who.or(hidden);
+          var sum = bar.nodes.asLong() + rest;
+          return Verdict.count(oracle.active.lastingNodes(), both) == sum
+              ? new Bar(bar.name + " or other", both, LongNode.valueOf(sum))
+              : bar;
+        })
         .toList();
   }
 

@@ -47,12 +47,8 @@ final class FirstScreenChecks {
             "out of support",
             ended,
             "out of support within 90 days",
-            ended.or(
-                each ->
-                    !world
-                        .releases()
-                        .supportEnds(each.version())
-                        .isAfter(world.last().plusDays(90))));
+            ended.or(each ->
+                !world.releases().supportEnds(each.version()).isAfter(world.last().plusDays(90))));
   }
 
   /** Returns the page without these sentences. */
@@ -164,13 +160,12 @@ final class FirstScreenChecks {
             .path("deprecations")
             .valueStream()
             .map(feature -> feature.at("/weeks/0"))
-            .anyMatch(
-                week ->
-                    count.isNumber()
-                        ? count.asInt() == week.path("users").asInt(-1)
-                        : percent.isNumber()
-                            ? repeats(words, percent.asDouble(), week.path("percent").asDouble(-9))
-                            : week.path("fewerThan").isNumber()),
+            .anyMatch(week ->
+                count.isNumber()
+                    ? count.asInt() == week.path("users").asInt(-1)
+                    : percent.isNumber()
+                        ? repeats(words, percent.asDouble(), week.path("percent").asDouble(-9))
+                        : week.path("fewerThan").isNumber()),
         "no feature has",
         words);
   }

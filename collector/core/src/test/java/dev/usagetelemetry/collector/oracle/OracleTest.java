@@ -70,20 +70,16 @@ class OracleTest {
       verdict.faults().stream().limit(3).forEach(fault -> faults.add(world + ": " + fault));
       verdict
           .errors()
-          .forEach(
-              (kind, error) ->
-                  errors
-                      .computeIfAbsent(kind, none -> new DoubleSummaryStatistics())
-                      .accept(error));
+          .forEach((kind, error) ->
+              errors.computeIfAbsent(kind, none -> new DoubleSummaryStatistics()).accept(error));
       if (world.isUneventful() && !changes.isEmpty()) {
         falseClaims.add(world + ": " + changes);
       }
     }
-    errors.forEach(
-        (kind, error) ->
-            System.out.printf(
-                "The error of %s: at most %.1f, on average %.1f, in %d worlds%n",
-                kind, error.getMax(), error.getAverage(), error.getCount()));
+    errors.forEach((kind, error) ->
+        System.out.printf(
+            "The error of %s: at most %.1f, on average %.1f, in %d worlds%n",
+            kind, error.getMax(), error.getAverage(), error.getCount()));
     System.out.println("False claims: " + falseClaims);
     assertThat(faults).isEmpty();
     assertThat(falseClaims).hasSizeLessThanOrEqualTo(WORLDS / 2 / 100);

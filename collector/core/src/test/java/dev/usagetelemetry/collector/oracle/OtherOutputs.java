@@ -186,10 +186,9 @@ final class OtherOutputs {
       LABEL
           .matcher(sample.group(2))
           .results()
-          .forEach(
-              each ->
-                  labels.put(
-                      each.group(1), each.group(2).replaceFirst("\\.(fewer_than|at_most)$", "")));
+          .forEach(each ->
+              labels.put(
+                  each.group(1), each.group(2).replaceFirst("\\.(fewer_than|at_most)$", "")));
       if (Set.of("advisories_timestamp_seconds", "support_timestamp_seconds")
           .contains(sample.group(1))) {
         var made = LocalDate.parse(text(published.figures(), "made"));
@@ -251,10 +250,9 @@ final class OtherOutputs {
     published.figures().findValues("percent").stream()
         .filter(JsonNode::isNumber)
         .mapToDouble(JsonNode::asDouble)
-        .forEach(
-            percent ->
-                written.addAll(
-                    List.of("" + (long) Math.floor(percent), "" + (long) Math.ceil(percent))));
+        .forEach(percent ->
+            written.addAll(
+                List.of("" + (long) Math.floor(percent), "" + (long) Math.ceil(percent))));
     TABLE
         .matcher(page)
         .results()
@@ -267,12 +265,9 @@ final class OtherOutputs {
     NUMBER
         .matcher(text)
         .results()
-        .forEach(
-            each ->
-                verdict.require(
-                    written.contains(each.group().replace(",", "")),
-                    "only on the page",
-                    each.group()));
+        .forEach(each ->
+            verdict.require(
+                written.contains(each.group().replace(",", "")), "only on the page", each.group()));
   }
 
   /**

@@ -112,9 +112,8 @@ final class PictureChecks {
               .orElseThrow();
       verdict.require(
           Oracle.labels(chart).stream()
-              .anyMatch(
-                  label ->
-                      !label.endsWith("or more") && Message.inGroup(field, label).test(member)),
+              .anyMatch(label ->
+                  !label.endsWith("or more") && Message.inGroup(field, label).test(member)),
           "a large group has no bar",
           field + " " + value);
     }
@@ -208,14 +207,12 @@ final class PictureChecks {
             .collect(groupingBy(each -> each.server().cluster()))
             .values()
             .stream()
-            .mapToLong(
-                nodes ->
-                    labels.stream()
-                            .filter(
-                                label ->
-                                    nodes.stream().anyMatch(Oracle.group(field, label, labels)))
-                            .count()
-                        - 1)
+            .mapToLong(nodes ->
+                labels.stream()
+                        .filter(
+                            label -> nodes.stream().anyMatch(Oracle.group(field, label, labels)))
+                        .count()
+                    - 1)
             .sum();
     var counts =
         chart

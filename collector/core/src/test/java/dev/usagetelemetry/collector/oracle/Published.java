@@ -105,10 +105,9 @@ record Published(
     Publication.write(figures, products, List.of(), false, Map.of(), page);
     var sql =
         Exports.TABLES.stream()
-            .map(
-                table ->
-                    "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
-                        .formatted(table.name()))
+            .map(table ->
+                "SELECT to_json(t)::VARCHAR FROM (SELECT '%1$s' AS \"table\", * FROM %1$s) t"
+                    .formatted(table.name()))
             .collect(Collectors.joining(" UNION ALL "));
     var query = new Query(stored, products, files -> figures, policy.threshold());
     var rows = query.answer(sql, Map.of(), world.today()).rows();

@@ -293,10 +293,8 @@ final class RandomWorld {
 
   private static <T> Supplier<T> skewed(List<T> values, SplittableRandom random) {
     var urn = new ArrayList<>(List.of(values.get(random.nextInt(values.size()))));
-    values.forEach(
-        value ->
-            urn.addAll(
-                Collections.nCopies(List.of(0, 0, 1, 10, 30).get(random.nextInt(5)), value)));
+    values.forEach(value ->
+        urn.addAll(Collections.nCopies(List.of(0, 0, 1, 10, 30).get(random.nextInt(5)), value)));
     return () -> urn.get(random.nextInt(urn.size()));
   }
 }

@@ -87,10 +87,9 @@ record Releases(LocalDate today) {
       schema
           .withObject("/properties")
           .properties()
-          .removeIf(
-              each ->
-                  lacks(version, each.getKey())
-                      || (!hasIds && List.of("cluster", "gossip").contains(each.getKey())));
+          .removeIf(each ->
+              lacks(version, each.getKey())
+                  || (!hasIds && List.of("cluster", "gossip").contains(each.getKey())));
       files.add(
           Files.writeString(
               Files.createDirectories(folder.resolve(version)).resolve("world.json"),

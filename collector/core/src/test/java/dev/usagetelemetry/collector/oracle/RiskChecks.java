@@ -98,17 +98,16 @@ final class RiskChecks {
   String rangesOfStates(String page) {
     return RANGE_OF_STATE
         .matcher(page)
-        .replaceAll(
-            row -> {
-              var group = Oracle.find(oracle.product.at("/exposure/groups"), "state", row.group(1));
-              verdict.share(
-                  row.group(1) + " on the page",
-                  number(row.group(2)),
-                  number(row.group(3)),
-                  size(group, oracle.unit),
-                  active.all(oracle.unit));
-              return "";
-            });
+        .replaceAll(row -> {
+          var group = Oracle.find(oracle.product.at("/exposure/groups"), "state", row.group(1));
+          verdict.share(
+              row.group(1) + " on the page",
+              number(row.group(2)),
+              number(row.group(3)),
+              size(group, oracle.unit),
+              active.all(oracle.unit));
+          return "";
+        });
   }
 
   private static Predicate<Message> members(JsonNode group) {
@@ -259,10 +258,9 @@ final class RiskChecks {
     }
     var sentence = JsonMapper.shared().createObjectNode();
     Map.of("shortLived", 1, "number", 3, "atMost", 4, "fewerThan", 5)
-        .forEach(
-            (key, group) ->
-                Optional.ofNullable(words.group(group))
-                    .ifPresent(digits -> sentence.set(key, number(digits))));
+        .forEach((key, group) ->
+            Optional.ofNullable(words.group(group))
+                .ifPresent(digits -> sentence.set(key, number(digits))));
     verdict.between(
         "short-lived without support",
         sentence.path("shortLived"),

@@ -63,17 +63,14 @@ record Server(
    */
   List<Message> messages(long from, long to, LongFunction<List<Integer>> membersAt) {
     var messages = new ArrayList<Message>();
-    starts.forEach(
-        (start, version) -> {
-          var end =
-              Math.min(Math.min(to, until), requireNonNullElse(starts.higherKey(start), until));
-          for (var due = start + HOUR; due < end; due += DAY) {
-            if (due >= from && !version.equals(OFF)) {
-              messages.add(
-                  new Message(this, version, due, due - start, membersAt.apply(due), null));
-            }
-          }
-        });
+    starts.forEach((start, version) -> {
+      var end = Math.min(Math.min(to, until), requireNonNullElse(starts.higherKey(start), until));
+      for (var due = start + HOUR; due < end; due += DAY) {
+        if (due >= from && !version.equals(OFF)) {
+          messages.add(new Message(this, version, due, due - start, membersAt.apply(due), null));
+        }
+      }
+    });
     return messages;
   }
 }

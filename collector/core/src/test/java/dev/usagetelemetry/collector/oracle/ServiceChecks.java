@@ -42,32 +42,28 @@ final class ServiceChecks {
     var latest = new HashMap<List<Long>, Message>();
     world
         .lately(7)
-        .forEach(
-            each ->
-                latest.put(
-                    List.of(
-                        (long) each.server().number(),
-                        world.hasIds() ? each.period() : each.time()),
-                    each));
+        .forEach(each ->
+            latest.put(
+                List.of(
+                    (long) each.server().number(), world.hasIds() ? each.period() : each.time()),
+                each));
     latest.values().stream()
         .collect(groupingBy(Message::service))
-        .forEach(
-            (label, all) -> {
-              var last = Collections.max(all, Comparator.comparingLong(Message::time));
-              var now =
-                  last.day().equals(world.today())
-                      ? last.time()
-                      : (last.day().toEpochDay() + 1) * Server.DAY - 1;
-              running.put(
-                  label,
-                  all.stream()
-                      .filter(
-                          each ->
-                              label.isEmpty()
-                                  ? !each.day().isBefore(world.last())
-                                  : each.time() + Server.DAY > now)
-                      .toList());
-            });
+        .forEach((label, all) -> {
+          var last = Collections.max(all, Comparator.comparingLong(Message::time));
+          var now =
+              last.day().equals(world.today())
+                  ? last.time()
+                  : (last.day().toEpochDay() + 1) * Server.DAY - 1;
+          running.put(
+              label,
+              all.stream()
+                  .filter(each ->
+                      label.isEmpty()
+                          ? !each.day().isBefore(world.last())
+                          : each.time() + Server.DAY > now)
+                  .toList());
+        });
     running.values().removeIf(List::isEmpty);
   }
 
@@ -120,11 +116,10 @@ final class ServiceChecks {
         "the table of services",
         published.rows().stream()
             .filter(row -> text(row, "table").equals("services"))
-            .map(
-                row ->
-                    cells(
-                        row,
-                        "service version components java last_day advisory_ids advisories severity support"))
+            .map(row ->
+                cells(
+                    row,
+                    "service version components java last_day advisory_ids advisories severity support"))
             .sorted()
             .toList(),
         rows);
@@ -141,11 +136,10 @@ final class ServiceChecks {
     var of = "{service=\"%s\"".formatted(label.isEmpty() ? NO_LABEL : label);
     var lines = new ArrayList<String>();
     affecting(nodes)
-        .forEach(
-            id ->
-                lines.add(
-                    "advisory%s,advisory=\"%s\",severity=\"%s\"} 1"
-                        .formatted(of, id, SEVERITIES.get(WORST_FIRST.indexOf(id)))));
+        .forEach(id ->
+            lines.add(
+                "advisory%s,advisory=\"%s\",severity=\"%s\"} 1"
+                    .formatted(of, id, SEVERITIES.get(WORST_FIRST.indexOf(id)))));
     lines.add("support%s,support=\"%s\"} 1".formatted(of, support(nodes)));
     var last = Collections.max(nodes, Comparator.comparingLong(Message::time));
     lines.add(
@@ -154,25 +148,21 @@ final class ServiceChecks {
     var never = LocalDate.of(2090, 1, 1);
     var endOfNetty41 = LocalDate.of(2027, 7, 1);
     nodes.stream()
-        .flatMap(
-            each ->
-                Stream.of(
-                    world.releases().supportEnds(each.version()),
-                    each.components().contains(Component.EXPOSED_NETTY)
-                        ? endOfNetty41
-                        : LocalDate.MIN,
-                    each.number(JAVA) == 17
-                            || each.components().stream()
-                                .anyMatch(part -> part.version.startsWith("10.1"))
-                        ? never
-                        : LocalDate.MIN))
+        .flatMap(each ->
+            Stream.of(
+                world.releases().supportEnds(each.version()),
+                each.components().contains(Component.EXPOSED_NETTY) ? endOfNetty41 : LocalDate.MIN,
+                each.number(JAVA) == 17
+                        || each.components().stream()
+                            .anyMatch(part -> part.version.startsWith("10.1"))
+                    ? never
+                    : LocalDate.MIN))
         .filter(world.today()::isBefore)
         .min(Comparator.naturalOrder())
-        .ifPresent(
-            end ->
-                lines.add(
-                    "support_end_timestamp_seconds%s} %d"
-                        .formatted(of, end.toEpochDay() * Server.DAY)));
+        .ifPresent(end ->
+            lines.add(
+                "support_end_timestamp_seconds%s} %d"
+                    .formatted(of, end.toEpochDay() * Server.DAY)));
     return lines.stream().map(line -> "usage_telemetry_service_" + line);
   }
 
@@ -200,30 +190,25 @@ final class ServiceChecks {
     return service
         .path("stacks")
         .valueStream()
-        .map(
-            stack -> {
-              verdict.keys(stack, "product components java risk advisoryIds lastDay");
-              verdict.keys(stack.path("product"), "id name version support");
-              var components =
-                  stack
-                      .path("components")
-                      .valueStream()
-                      .map(each -> text(each, "id") + " " + text(each, "version"))
-                      .collect(joining(", "));
-              var name = text(service, "name");
-              return String.join(
-                  "|",
-                  name.isEmpty() ? NO_LABEL : name,
-                  text(stack.path("product"), "version"),
-                  components,
-                  cells(stack, "java/version lastDay"),
-                  stack
-                      .path("advisoryIds")
-                      .valueStream()
-                      .map(JsonNode::asString)
-                      .collect(joining(" ")),
-                  risk(stack));
-            });
+        .map(stack -> {
+          verdict.keys(stack, "product components java risk advisoryIds lastDay");
+          verdict.keys(stack.path("product"), "id name version support");
+          var components =
+              stack
+                  .path("components")
+                  .valueStream()
+                  .map(each -> text(each, "id") + " " + text(each, "version"))
+                  .collect(joining(", "));
+          var name = text(service, "name");
+          return String.join(
+              "|",
+              name.isEmpty() ? NO_LABEL : name,
+              text(stack.path("product"), "version"),
+              components,
+              cells(stack, "java/version lastDay"),
+              stack.path("advisoryIds").valueStream().map(JsonNode::asString).collect(joining(" ")),
+              risk(stack));
+        });
   }
 
   private List<String> rows() {
@@ -232,16 +217,14 @@ final class ServiceChecks {
         .collect(groupingBy(ServiceChecks::stack))
         .entrySet()
         .stream()
-        .map(
-            each ->
-                each.getKey()
-                    + "|"
-                    + Collections.max(each.getValue(), Comparator.comparingLong(Message::time))
-                        .day()
-                    + "|"
-                    + affecting(each.getValue()).collect(joining(" "))
-                    + "|"
-                    + risk(each.getValue()))
+        .map(each ->
+            each.getKey()
+                + "|"
+                + Collections.max(each.getValue(), Comparator.comparingLong(Message::time)).day()
+                + "|"
+                + affecting(each.getValue()).collect(joining(" "))
+                + "|"
+                + risk(each.getValue()))
         .sorted()
         .toList();
   }
@@ -284,11 +267,10 @@ final class ServiceChecks {
 
   private static String support(List<Message> nodes) {
     if (nodes.stream()
-        .anyMatch(
-            each ->
-                each.version().equals(Releases.OLDEST)
-                    || each.hasEndedComponent()
-                    || each.number(JAVA) == 8)) {
+        .anyMatch(each ->
+            each.version().equals(Releases.OLDEST)
+                || each.hasEndedComponent()
+                || each.number(JAVA) == 8)) {
       return "ended";
     }
     return nodes.stream().allMatch(each -> each.number(JAVA) == 17 && !each.hasUndatedComponent())

@@ -236,11 +236,10 @@ final class UseChecks {
     }
     var young =
         messages.stream()
-            .filter(
-                each ->
-                    world.hasIds()
-                        ? oracle.isShortLived.test(each) || each.hasWrongClock()
-                        : each.isYoung())
+            .filter(each ->
+                world.hasIds()
+                    ? oracle.isShortLived.test(each) || each.hasWrongClock()
+                    : each.isYoung())
             .toList();
     var ofOneDay =
         busiest(
@@ -295,11 +294,10 @@ final class UseChecks {
         "the time counted of " + field,
         period.path("timeCounted"),
         days.stream()
-                .mapToDouble(
-                    day ->
-                        Math.floor(shares(day, each -> !each.isYoung())) < world.minGroup()
-                            ? 0
-                            : counted.applyAsDouble(day))
+                .mapToDouble(day ->
+                    Math.floor(shares(day, each -> !each.isYoung())) < world.minGroup()
+                        ? 0
+                        : counted.applyAsDouble(day))
                 .average()
                 .orElseThrow()
             - 1,
@@ -384,10 +382,8 @@ final class UseChecks {
                 .allMatch(world.hasIds() ? oracle.isShortLived : Message::isYoung);
     var counted =
         all.stream()
-            .filter(
-                each ->
-                    withTests
-                        || !(world.hasIds() ? oracle.isShortLived.test(each) : each.isYoung()))
+            .filter(each ->
+                withTests || !(world.hasIds() ? oracle.isShortLived.test(each) : each.isYoung()))
             .toList();
     var truth = counted.stream().mapToDouble(each -> each.usesADay(field)).sum();
     var clocks =

@@ -74,24 +74,18 @@ record World(
       var cluster = clusters.get(copies.get(0).cluster());
       var last = new TreeMap<Long, Message>();
       copies.stream()
-          .flatMap(
-              server ->
-                  server
-                      .messages(
-                          midnight - days * DAY,
-                          midnight + 12 * HOUR,
-                          time -> membersAt(cluster, time))
-                      .stream())
+          .flatMap(server ->
+              server
+                  .messages(
+                      midnight - days * DAY, midnight + 12 * HOUR, time -> membersAt(cluster, time))
+                  .stream())
           .filter(message -> !isDown.test(message.time()))
           .sorted(Comparator.comparingLong(Message::time))
-          .forEach(
-              message ->
-                  last.merge(
-                      hasIds ? message.time() / DAY : message.time(), message, Message::then));
+          .forEach(message ->
+              last.merge(hasIds ? message.time() / DAY : message.time(), message, Message::then));
       last.values()
-          .forEach(
-              message ->
-                  kept.computeIfAbsent(message.day(), none -> new ArrayList<>()).add(message));
+          .forEach(message ->
+              kept.computeIfAbsent(message.day(), none -> new ArrayList<>()).add(message));
     }
     return kept;
   }

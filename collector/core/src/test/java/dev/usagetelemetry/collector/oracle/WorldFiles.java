@@ -130,9 +130,8 @@ final class WorldFiles {
               .put("nodeId", id(message, message.server().number()).toString());
       message
           .gossip()
-          .forEach(
-              member ->
-                  json.withObjectProperty("gossip").put(id(message, member).toString(), "Alive"));
+          .forEach(member ->
+              json.withObjectProperty("gossip").put(id(message, member).toString(), "Alive"));
       if (message.gossip().isEmpty()) {
         cluster.put("clusterId", clusterId(message).toString());
       }
@@ -165,12 +164,11 @@ final class WorldFiles {
     var noToken = message.value("commands.Never") == null ? "" : "0";
     TYPES
         .keySet()
-        .forEach(
-            field ->
-                line.append(',')
-                    .append(
-                        requireNonNullElse(
-                            message.value(field), field.startsWith("commands.") ? noToken : "")));
+        .forEach(field ->
+            line.append(',')
+                .append(
+                    requireNonNullElse(
+                        message.value(field), field.startsWith("commands.") ? noToken : "")));
     var components =
         message.components().stream()
             .map(each -> each.id + "=" + each.version)

@@ -59,18 +59,17 @@ class CohortsTest {
     return Pattern.compile("(\\d):(\\w)(2?)=(\\d+)")
         .matcher(week)
         .results()
-        .map(
-            each -> {
-              var kind = each.group(2).charAt(0);
-              var number = Long.parseLong(each.group(4));
-              var cohort =
-                  new Cohorts.Cohort(
-                      false,
-                      Character.isLowerCase(kind),
-                      DAY_0.plusDays(Long.parseLong(each.group(1))),
-                      Character.toUpperCase(kind));
-              return new Cohorts.Size(cohort, number, each.group(3).isEmpty() ? 0 : number, 0);
-            })
+        .map(each -> {
+          var kind = each.group(2).charAt(0);
+          var number = Long.parseLong(each.group(4));
+          var cohort =
+              new Cohorts.Cohort(
+                  false,
+                  Character.isLowerCase(kind),
+                  DAY_0.plusDays(Long.parseLong(each.group(1))),
+                  Character.toUpperCase(kind));
+          return new Cohorts.Size(cohort, number, each.group(3).isEmpty() ? 0 : number, 0);
+        })
         .toList();
   }
 }

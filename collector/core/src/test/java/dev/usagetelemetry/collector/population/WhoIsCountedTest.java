@@ -123,10 +123,9 @@ class WhoIsCountedTest {
       product.store(
           LAST.minusDays(ago),
           IntStream.range(0, 30)
-              .mapToObj(
-                  node ->
-                      "{\"version\":\"1.0\",\"uptime\":\"%s.%07d\"}"
-                          .formatted(node < 10 ? old : HOUR, node))
+              .mapToObj(node ->
+                  "{\"version\":\"1.0\",\"uptime\":\"%s.%07d\"}"
+                      .formatted(node < 10 ? old : HOUR, node))
               .toList());
     }
 

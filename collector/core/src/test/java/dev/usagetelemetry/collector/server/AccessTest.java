@@ -68,11 +68,10 @@ class AccessTest {
   void an_old_token_needs_a_new_one_and_must_not_open_the_page() {
     assertThatThrownBy(() -> Access.of(Map.of(Access.OLD_TOKEN, "old"), false))
         .hasMessageContaining("needs the new token");
-    assertThatThrownBy(
-            () ->
-                Access.of(
-                    Map.of(Access.TOKEN, "new", Access.OLD_TOKEN, "old", Access.PASSWORD, "old"),
-                    false))
+    assertThatThrownBy(() ->
+            Access.of(
+                Map.of(Access.TOKEN, "new", Access.OLD_TOKEN, "old", Access.PASSWORD, "old"),
+                false))
         .hasMessageContaining("must differ");
   }
 }

@@ -147,10 +147,9 @@ final class DeprecationOutputs {
 
   void period(String key, JsonNode labels, long value) {
     assertThat(feature(labels.path("feature").asString()).path("periods"))
-        .anyMatch(
-            each ->
-                each.path("days").asInt() == labels.path("days").asInt()
-                    && each.path(key).asLong(-1) == value);
+        .anyMatch(each ->
+            each.path("days").asInt() == labels.path("days").asInt()
+                && each.path(key).asLong(-1) == value);
   }
 
   private static List<JsonNode> spans(JsonNode feature) {

@@ -102,11 +102,10 @@ class GateTest {
   private static boolean takesNumber(JavaCodeUnit unit) {
     return unit.getParameterTypes().stream()
         .flatMap(type -> type.getAllInvolvedRawTypes().stream())
-        .anyMatch(
-            type ->
-                type.isPrimitive()
-                    || type.isAssignableTo(Number.class)
-                    || type.isEquivalentTo(Object.class));
+        .anyMatch(type ->
+            type.isPrimitive()
+                || type.isAssignableTo(Number.class)
+                || type.isEquivalentTo(Object.class));
   }
 
   @Test

@@ -70,16 +70,15 @@ class GroupingTest {
       }
       var breakdown = new Threshold(MIN_GROUP).breakdown(nodes);
 
-      nodes.forEach(
-          (label, truth) -> {
-            var count = breakdown.count(label);
-            assertThat(count != null).isEqualTo(truth.count() >= MIN_GROUP);
-            if (count != null) {
-              assertThat(count.number().longValue())
-                  .isGreaterThanOrEqualTo(MIN_GROUP)
-                  .isBetween(truth.count() - 10, truth.count() + 10);
-            }
-          });
+      nodes.forEach((label, truth) -> {
+        var count = breakdown.count(label);
+        assertThat(count != null).isEqualTo(truth.count() >= MIN_GROUP);
+        if (count != null) {
+          assertThat(count.number().longValue())
+              .isGreaterThanOrEqualTo(MIN_GROUP)
+              .isBetween(truth.count() - 10, truth.count() + 10);
+        }
+      });
     }
   }
 
@@ -219,10 +218,9 @@ class GroupingTest {
     var line = Trend.of(points, threshold);
 
     assertThat(line).hasSizeGreaterThan(1_000);
-    line.forEach(
-        (day, point) ->
-            assertThat(point.number().longValue() - days.get(day).get("a").count())
-                .isBetween(-20L, 20L));
+    line.forEach((day, point) ->
+        assertThat(point.number().longValue() - days.get(day).get("a").count())
+            .isBetween(-20L, 20L));
   }
 
   @Test

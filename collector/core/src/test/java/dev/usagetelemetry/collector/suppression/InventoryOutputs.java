@@ -41,12 +41,11 @@ final class InventoryOutputs {
 
   void answers(JsonNode row, String yes, String no) {
     Map.of(yes, "yes", no, "no", "unknown", "unknown")
-        .forEach(
-            (key, answer) -> {
-              if (row.path(key).isNumber()) {
-                answer(row.path("question").asString(), answer, row.path(key).asLong());
-              }
-            });
+        .forEach((key, answer) -> {
+          if (row.path(key).isNumber()) {
+            answer(row.path("question").asString(), answer, row.path(key).asLong());
+          }
+        });
   }
 
   void answer(String question, String answer, long nodes) {

@@ -235,10 +235,9 @@ final class Outputs {
   private static void requireRow(JsonNode chart, JsonNode row, JsonNode original) {
     var cells =
         IntStream.range(1, row.size())
-            .filter(
-                at ->
-                    !text(chart, "kind").equals("BARS")
-                        || !chart.path("columns").get(at).asString().startsWith("percent"))
+            .filter(at ->
+                !text(chart, "kind").equals("BARS")
+                    || !chart.path("columns").get(at).asString().startsWith("percent"))
             .mapToObj(row::get)
             .filter(JsonNode::isNumber)
             .toList();
@@ -246,13 +245,12 @@ final class Outputs {
     assertThat(
             cells.isEmpty()
                 || IntStream.range(0, rows.size())
-                    .anyMatch(
-                        at ->
-                            Stream.concat(
-                                    rows.get(at).valueStream(),
-                                    Stream.of(original.path("installations").path(at)))
-                                .toList()
-                                .containsAll(cells)))
+                    .anyMatch(at ->
+                        Stream.concat(
+                                rows.get(at).valueStream(),
+                                Stream.of(original.path("installations").path(at)))
+                            .toList()
+                            .containsAll(cells)))
         .as("%s is in %s", row, original)
         .isTrue();
   }

@@ -163,11 +163,9 @@ class ThresholdTest {
   private List<@Nullable Figure> line(int... counts) {
     var days = new TreeMap<LocalDate, Trend.Day>();
     IntStream.of(counts)
-        .forEach(
-            count ->
-                days.put(
-                    DAY.plusDays(days.size()),
-                    new Trend.Day(servers(count), servers(90 - count), 0)));
+        .forEach(count ->
+            days.put(
+                DAY.plusDays(days.size()), new Trend.Day(servers(count), servers(90 - count), 0)));
     return days.keySet().stream().map(Trend.of(days, threshold)::get).toList();
   }
 

@@ -67,14 +67,13 @@ public final class FleetSender {
     var reports = fleet.reports(day).iterator();
     var senders = Executors.newFixedThreadPool(THREADS);
     for (var sender = 0; sender < THREADS; sender++) {
-      senders.execute(
-          () -> {
-            for (var report = next(reports);
-                report != null && Instant.now().isBefore(until);
-                report = next(reports)) {
-              count(post(report.product().id(), report.message()));
-            }
-          });
+      senders.execute(() -> {
+        for (var report = next(reports);
+            report != null && Instant.now().isBefore(until);
+            report = next(reports)) {
+          count(post(report.product().id(), report.message()));
+        }
+      });
     }
     senders.shutdown();
     senders.awaitTermination(1, TimeUnit.HOURS);

@@ -50,11 +50,10 @@ class ChangesTest {
       product.store(
           JobMq.TODAY.minusDays(ago),
           IntStream.range(0, 200)
-              .mapToObj(
-                  node ->
-                      node < (ago == 1 ? 160 : 40)
-                          ? message.formatted("2.0", "'webSocketTls':true")
-                          : message.formatted("1.0", ""))
+              .mapToObj(node ->
+                  node < (ago == 1 ? 160 : 40)
+                      ? message.formatted("2.0", "'webSocketTls':true")
+                      : message.formatted("1.0", ""))
               .map(text -> text.replace('\'', '"'))
               .toList());
     }

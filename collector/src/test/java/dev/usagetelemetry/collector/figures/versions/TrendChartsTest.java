@@ -28,9 +28,9 @@ class TrendChartsTest {
           Relation.of(
               connection,
               """
-          SELECT DATE '2026-11-27' AS day, unnest(v) AS version
-          FROM (VALUES (['4.4.0', '4.1.1', '3.9.1', '4.0.0', '4.3.1', '4.3.1'])) t(v)
-          """);
+              SELECT DATE '2026-11-27' AS day, unnest(v) AS version
+              FROM (VALUES (['4.4.0', '4.1.1', '3.9.1', '4.0.0', '4.3.1', '4.3.1'])) t(v)
+              """);
       var days = DaysInMemory.of(kafka, messages, DaySpan.day(LocalDate.of(2026, 11, 27)));
       var versions = new VersionCounts(Reporters.of(kafka, days, Policies.of(new Threshold(1))));
       assertThat(new VersionCharts(versions, days.end(), new Threshold(1)).overTime().headings())

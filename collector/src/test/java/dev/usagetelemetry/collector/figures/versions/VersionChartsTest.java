@@ -53,10 +53,10 @@ class VersionChartsTest {
           Relation.of(
               connection,
               """
-          SELECT DATE '2026-11-26' AS day, unnest(repeat(['4.3.1'], 9) || ['v4.4.0']) AS version
-          UNION ALL SELECT DATE '2026-11-27',
-            unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '2', '2'])
-          """);
+              SELECT DATE '2026-11-26' AS day, unnest(repeat(['4.3.1'], 9) || ['v4.4.0']) AS version
+              UNION ALL SELECT DATE '2026-11-27',
+                unnest(['4.4.0', 'v4.4.0', '4.3.1', '4.3.1', '4.1.1', '3.9.1', '3.9.1', '3.9.1', '2', '2'])
+              """);
       var days = DaysInMemory.of(kafka, messages, DaySpan.until(DAY, 2));
       var reporters = Reporters.of(kafka, days, policy);
       var versions = new VersionCounts(reporters);

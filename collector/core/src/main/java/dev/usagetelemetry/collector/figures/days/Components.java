@@ -81,11 +81,10 @@ public record Components(@Nullable String keys, @Nullable String versions) {
     placeholders.put(RunningVersion.LOST, hasLost);
     lastGap.ifPresent(
         day -> placeholders.put(RunningVersion.UNREADABLE, "day <= DATE '%s'".formatted(day)));
-    placeholders.forEach(
-        (part, condition) -> {
-          keys.add("if(%s, '%s', NULL)".formatted(condition, part.id()));
-          versions.add("if(%s, '', NULL)".formatted(condition));
-        });
+    placeholders.forEach((part, condition) -> {
+      keys.add("if(%s, '%s', NULL)".formatted(condition, part.id()));
+      versions.add("if(%s, '', NULL)".formatted(condition));
+    });
 
     return "concat_ws(chr(31), %s), concat_ws(chr(31), %s)"
         .formatted(String.join(", ", keys), String.join(", ", versions));
@@ -132,12 +131,11 @@ public record Components(@Nullable String keys, @Nullable String versions) {
     return IntStream.range(0, Math.min(names.length, values.length))
         .filter(at -> !values[at].equals(SchemaField.NONE))
         .mapToObj(at -> new RunningVersion(Products.idOfComponent(names[at]), values[at]))
-        .flatMap(
-            part ->
-                Stream.concat(
-                    Stream.of(part),
-                    products.unreportedLibraries(part.id(), product).stream()
-                        .map(library -> new RunningVersion(library.id(), ""))))
+        .flatMap(part ->
+            Stream.concat(
+                Stream.of(part),
+                products.unreportedLibraries(part.id(), product).stream()
+                    .map(library -> new RunningVersion(library.id(), ""))))
         .distinct()
         .sorted(Comparator.comparing(RunningVersion::id).thenComparing(RunningVersion::version))
         .toList();

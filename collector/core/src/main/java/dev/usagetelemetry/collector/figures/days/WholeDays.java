@@ -159,10 +159,9 @@ public final class WholeDays {
             nodes.lowerKey(day),
             each -> each != null && !each.isBefore(nodes.firstKey()),
             each -> each.minusDays(1))
-        .filter(
-            each ->
-                !nodes.floorKey(each).plusWeeks(1).isBefore(nodes.ceilingKey(each))
-                    && !messages.isUnreadable(each))
+        .filter(each ->
+            !nodes.floorKey(each).plusWeeks(1).isBefore(nodes.ceilingKey(each))
+                && !messages.isUnreadable(each))
         .limit(USUAL_DAYS)
         .toList();
   }

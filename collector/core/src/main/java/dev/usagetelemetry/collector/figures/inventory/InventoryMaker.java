@@ -188,17 +188,16 @@ public final class InventoryMaker {
         .forEach(
             each -> byRelease.computeIfAbsent(each.java(), none -> new ArrayList<>()).add(each));
     var rows = new ArrayList<Inventory.Java>();
-    byRelease.forEach(
-        (java, nodes) -> {
-          var release = policy.release(ReleasedVersions.JAVA, java);
-          rows.add(
-              new Inventory.Java(
-                  java,
-                  total(nodes),
-                  release.supportOn(day),
-                  release.supportEnds(),
-                  CountRange.sum(all.stream().map(census -> onJava(java, census)).toList())));
-        });
+    byRelease.forEach((java, nodes) -> {
+      var release = policy.release(ReleasedVersions.JAVA, java);
+      rows.add(
+          new Inventory.Java(
+              java,
+              total(nodes),
+              release.supportOn(day),
+              release.supportEnds(),
+              CountRange.sum(all.stream().map(census -> onJava(java, census)).toList())));
+    });
     return rows;
   }
 }

@@ -63,10 +63,9 @@ public final class FieldNotes {
     var sql = SQL.formatted(Eras.number(product, "version"), SchemaField.UNKNOWN);
     var rows = days.dailyStored(LostOnDay.class, days.lastDays(Messages.RECENT), sql);
     rows.stream().map(LostOnDay::era).distinct().map(history.eras()::get).forEach(eras::add);
-    rows.forEach(
-        row ->
-            lastDropped.merge(
-                row.field(), row.day().toString(), BinaryOperator.maxBy(String::compareTo)));
+    rows.forEach(row ->
+        lastDropped.merge(
+            row.field(), row.day().toString(), BinaryOperator.maxBy(String::compareTo)));
   }
 
   private void add(SchemaField field) {

@@ -27,11 +27,10 @@ public record Feature(List<SchemaField> fields, String word, String isUsed) {
         deprecation.fields().stream()
             .map(SchemaField::column)
             .map(DuckDb::quoteIdentifier)
-            .map(
-                column ->
-                    deprecation.word().isEmpty()
-                        ? "TRY_CAST(%s AS DOUBLE) > 0".formatted(column)
-                        : column + "::VARCHAR = " + DuckDb.quoteLiteral(deprecation.word()))
+            .map(column ->
+                deprecation.word().isEmpty()
+                    ? "TRY_CAST(%s AS DOUBLE) > 0".formatted(column)
+                    : column + "::VARCHAR = " + DuckDb.quoteLiteral(deprecation.word()))
             .collect(Collectors.joining(", ", "greatest(", ")"));
     return new Feature(
         deprecation.fields(), deprecation.word(), Eras.ifReportable(product, deprecation, isUsed));

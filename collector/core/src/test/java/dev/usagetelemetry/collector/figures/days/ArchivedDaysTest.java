@@ -86,11 +86,10 @@ class ArchivedDaysTest {
 
   private static List<String> messages(int from, int to, String version) {
     return IntStream.range(from, to)
-        .mapToObj(
-            node ->
-                "{'version':'%s','uptime':'9.00:00:00','cluster':{'nodeId':'%s'}}"
-                    .formatted(version, new UUID(0x8000, Long.MIN_VALUE + node))
-                    .replace('\'', '"'))
+        .mapToObj(node ->
+            "{'version':'%s','uptime':'9.00:00:00','cluster':{'nodeId':'%s'}}"
+                .formatted(version, new UUID(0x8000, Long.MIN_VALUE + node))
+                .replace('\'', '"'))
         .toList();
   }
 }

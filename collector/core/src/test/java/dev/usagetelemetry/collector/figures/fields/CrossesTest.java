@@ -43,14 +43,13 @@ class CrossesTest {
   void numbers_are_multiples_of_the_smallest_group_and_smaller_ones_are_missing() throws Exception {
     assertThat(crosses(20, "flag"))
         .singleElement()
-        .satisfies(
-            chart -> {
-              assertThat(chart.title()).isEqualTo("Flag by version");
-              assertThat(chart.headings()).containsExactly("Flag", "2", "other");
-              assertThat(chart.rows())
-                  .map(Row::values)
-                  .containsExactly(Arrays.asList("yes", 40L, null), Arrays.asList("no", null, 40L));
-            });
+        .satisfies(chart -> {
+          assertThat(chart.title()).isEqualTo("Flag by version");
+          assertThat(chart.headings()).containsExactly("Flag", "2", "other");
+          assertThat(chart.rows())
+              .map(Row::values)
+              .containsExactly(Arrays.asList("yes", 40L, null), Arrays.asList("no", null, 40L));
+        });
   }
 
   @Test

@@ -28,12 +28,11 @@ class ServiceAlertsTest {
   void five_thousand_services_have_at_most_70_000_series_and_each_keeps_its_latest_high_advisory() {
     var findings =
         IntStream.range(0, 60)
-            .mapToObj(
-                age ->
-                    advisory(
-                        "CVE-" + age,
-                        age == 0 ? Severity.LOW : age == 1 ? Severity.HIGH : Severity.CRITICAL,
-                        age))
+            .mapToObj(age ->
+                advisory(
+                    "CVE-" + age,
+                    age == 0 ? Severity.LOW : age == 1 ? Severity.HIGH : Severity.CRITICAL,
+                    age))
             .sorted(Advisory.MOST_SEVERE_FIRST)
             .toList();
     var part =
