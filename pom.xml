@@ -31,15 +31,18 @@
          bytes. -->
     <project.build.outputTimestamp>2027-01-05T20:40:00Z</project.build.outputTimestamp>
 
-    <byte-buddy.version>1.18.17</byte-buddy.version>
+    <!-- The agent, its commands, its Maven plug-in and the tests' example servers run on other
+         people's JVMs. The collector has a JVM of its own, and is written in Java 25. -->
+    <maven.compiler.release>17</maven.compiler.release>
+
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <protobuf.version>4.37.1</protobuf.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- Error Prone 2.43 and newer need JDK 21, and the build must work with 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <!-- -DskipUnitTests still runs the integration tests; -DskipTests skips all tests. -->
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
@@ -74,24 +77,24 @@
     <error-prone.options/>
     <!-- Spotless, Error Prone and NullAway take four fifths of a build's processor time, and change
          no class file. The profiles "unchecked", "untested-jdk" and "demo" switch them off with
-         these three. -->
+         these three. InlineFormatString would put pages of SQL into the calls that fill them. -->
     <checks.phase>process-sources</checks.phase>
-    <checks.javac>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</checks.javac>
+    <checks.javac>-Xplugin:ErrorProne -XepIgnoreUnknownCheckNames -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin ${error-prone.options}</checks.javac>
     <checks.mark>checked</checks.mark>
     <!-- See the profile "check-tests". -->
     <checks.test-javac>-proc:none</checks.test-javac>
     <!-- See the profile "built". -->
     <skipBuild>false</skipBuild>
-    <nullaway.version>0.12.10</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- 1.10 and newer print a message of their own into the output of every test. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <guava.version>33.7.2-jre</guava.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <wiremock.version>3.13.2</wiremock.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <wiremock.version>3.13.3</wiremock.version>
     <archunit.version>1.5.1</archunit.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
   </properties>
@@ -172,42 +175,42 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <skipTests>${skipUnitTests}</skipTests>
             <groups>${tests.groups}</groups>
@@ -230,7 +233,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
@@ -247,12 +250,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <executions>
             <execution>
               <!-- Tests are checked for bugs, but not for null safety: without NullAway. -->
@@ -276,7 +279,6 @@
             </execution>
           </executions>
           <configuration>
-            <release>17</release>
             <!-- Nothing is generated, but the compiler creates this folder, and the profile
                  "check-again" sees from its name how the classes were compiled. -->
             <generatedSourcesDirectory>${project.build.directory}/${checks.mark}</generatedSourcesDirectory>
@@ -350,7 +352,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>the-house-rules</id>
@@ -360,10 +362,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.0,)</version>
+                  <version>[3.10.0,)</version>
                 </requireMavenVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions/>
@@ -399,7 +401,9 @@
              user's variables that match a line of .mvn/hidden-variables.txt. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <!-- 3.9 warns of its goal bsh-property in each module. The scripting plug-in, which it
+             recommends, does not let a script see the other modules. -->
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>hidden-variables</id>
@@ -729,7 +733,7 @@
       <id>full</id>
       <properties>
         <tests.groups>full</tests.groups>
-        <tests.excluded>footprint | processor-time</tests.excluded>
+        <tests.excluded>footprint | processor-time | built-for-21</tests.excluded>
       </properties>
       <build>
         <plugins>
@@ -785,7 +789,7 @@
             <plugin>
               <groupId>org.codehaus.mojo</groupId>
               <artifactId>flatten-maven-plugin</artifactId>
-              <version>1.8.0</version>
+              <version>1.10.2</version>
               <executions>
                 <execution>
                   <phase>package</phase>

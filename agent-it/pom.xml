@@ -19,7 +19,7 @@
     <jmh.version>1.37</jmh.version>
     <!-- The stand-in store has private fields that only the agent reads. -->
     <error-prone.options>-Xep:UnusedVariable:OFF -Xep:UnusedMethod:OFF -Xep:DoNotCallSuggester:OFF</error-prone.options>
-    <!-- The JDK of the forked JVMs: -Dit.jdk=HOME; by default the one that runs Maven. -->
+    <!-- The JDK of the forked JVMs: -Dit.jdk=HOME, or the number of an installed one. -->
     <it.jdk>${java.home}</it.jdk>
     <!-- The JDKs before 17 that OldJavaIT and OldJavaServersIT run on. -->
     <it.old-jdks>8,11</it.old-jdks>
@@ -35,7 +35,7 @@
     <!-- For downloads. JavaCommand hides them from every other process. -->
     <tests.kept-variables>(?i).*_proxy</tests.kept-variables>
     <kafka-clients.version>4.4.0</kafka-clients.version>
-    <tomcat.version>11.0.27</tomcat.version>
+    <tomcat.version>11.0.30</tomcat.version>
   </properties>
 
   <dependencies>
@@ -297,6 +297,8 @@
       </dependencies>
       <properties>
         <it.tests>dev/usagetelemetry/it/server/*IT.java</it.tests>
+        <!-- Old releases fail on 25, as Hadoop's do. A server's versions.txt can name a second JDK. -->
+        <it.jdk>17</it.jdk>
         <!-- These servers are larger, and some may take a minute to start. -->
         <it.forks>2</it.forks>
       </properties>
@@ -306,6 +308,7 @@
       <id>server-pages</id>
       <properties>
         <it.tests>**/ProfileVersionsIT.java,**/ServerPagesIT.java,**/UnseenValuesPageIT.java</it.tests>
+        <it.jdk>17</it.jdk>
         <it.write-pages>true</it.write-pages>
         <tests.excluded/>
         <!-- The pages need what ProfileVersionsIT writes. -->
@@ -324,6 +327,8 @@
       <id>faults</id>
       <properties>
         <it.tests>dev/usagetelemetry/it/fault/*IT.java</it.tests>
+        <!-- Some faults need what 25 no longer has, such as a SecurityManager. Others name 25. -->
+        <it.jdk>17</it.jdk>
         <it.forks>2</it.forks>
       </properties>
     </profile>
@@ -337,6 +342,8 @@
       </activation>
       <properties>
         <it.tests>**/*IT.java</it.tests>
+        <!-- The measured servers are those of the profile "servers". -->
+        <it.jdk>17</it.jdk>
       </properties>
       <dependencies>
         <dependency>
@@ -348,13 +355,13 @@
         <dependency>
           <groupId>io.micrometer</groupId>
           <artifactId>micrometer-core</artifactId>
-          <version>1.18.0</version>
+          <version>1.18.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-sdk-testing</artifactId>
-          <version>1.68.0</version>
+          <version>1.69.1</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -325,10 +325,9 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Version 3 needs Maven 3.8.8; Debian has 3.8.7. -->
             <groupId>org.asciidoctor</groupId>
             <artifactId>asciidoctor-maven-plugin</artifactId>
-            <version>2.2.6</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <id>manual-pages</id>

@@ -25,18 +25,24 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - name: Install Git, a JDK and Maven
+      - name: Install Git
         env:
           DEBIAN_FRONTEND: noninteractive
         run: |
           apt-get update -qq
-          apt-get install -y -qq ca-certificates git maven openjdk-17-jdk procps
+          apt-get install -y -qq ca-certificates curl git procps unzip
           # The workspace belongs to the runner's user.
           git config --system safe.directory '*'
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - name: Put the wrapper's Maven on the path
+        run: ./mvnw --version | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >>"$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -30,6 +30,7 @@
   </prerequisites>
 
   <properties>
+    <!-- The plug-in runs in vendors' builds, so it must not call what only Maven 3.10 has. -->
     <maven-api.version>3.9.16</maven-api.version>
     <plugin-tools.version>3.16.0</plugin-tools.version>
     <!-- Maven sets the fields of a goal. -->

@@ -20,15 +20,15 @@
     <oshi-slf4j.version>1.7.36</oshi-slf4j.version>
     <!-- Libraries that the tests load as a server would, each in its own class loader. Not
          dependencies: on the test class path they would see each other. -->
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <log4j.version>2.25.2</log4j.version>
-    <jboss-logging.version>3.6.1.Final</jboss-logging.version>
-    <reload4j.version>1.2.26</reload4j.version>
+    <log4j.version>2.26.1</log4j.version>
+    <jboss-logging.version>3.6.3.Final</jboss-logging.version>
+    <reload4j.version>1.2.27</reload4j.version>
     <disruptor.version>4.0.0</disruptor.version>
     <scala.version>2.13.18</scala.version>
     <!-- The reference library for reading CloudEvents. -->
-    <cloudevents.version>4.0.1</cloudevents.version>
+    <cloudevents.version>5.1.0</cloudevents.version>
   </properties>
 
   <dependencies>
@@ -44,7 +44,7 @@
       <!-- The classes that we call may change in a minor version; see decision 0018. -->
       <groupId>com.github.oshi</groupId>
       <artifactId>oshi-common</artifactId>
-      <version>7.8.1</version>
+      <version>7.9.2</version>
       <exclusions>
         <exclusion>
           <groupId>org.slf4j</groupId>
@@ -272,11 +272,11 @@
                 <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-1.2-api</artifactId><version>${log4j.version}</version></artifactItem>
                 <artifactItem><groupId>org.jboss.logmanager</groupId><artifactId>jboss-logmanager</artifactId><version>2.1.19.Final</version></artifactItem>
                 <artifactItem><groupId>org.jboss.logmanager</groupId><artifactId>jboss-logmanager</artifactId><version>3.2.2.Final</version><destFileName>jboss-logmanager-3.jar</destFileName></artifactItem>
-                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-constraint</artifactId><version>2.9.0</version></artifactItem>
-                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-net</artifactId><version>2.9.0</version></artifactItem>
-                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-os</artifactId><version>2.9.0</version></artifactItem>
+                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-constraint</artifactId><version>2.22.2</version></artifactItem>
+                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-net</artifactId><version>2.22.2</version></artifactItem>
+                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-os</artifactId><version>2.22.2</version></artifactItem>
                 <artifactItem><groupId>org.wildfly.common</groupId><artifactId>wildfly-common</artifactId><version>1.5.4.Final</version></artifactItem>
-                <artifactItem><groupId>org.apache.tomcat</groupId><artifactId>tomcat-juli</artifactId><version>10.1.46</version></artifactItem>
+                <artifactItem><groupId>org.apache.tomcat</groupId><artifactId>tomcat-juli</artifactId><version>11.0.30</version></artifactItem>
                 <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>${scala.version}</version></artifactItem>
               </artifactItems>
             </configuration>

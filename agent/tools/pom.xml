@@ -39,7 +39,7 @@
     <dependency>
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
-      <version>1.16</version>
+      <version>1.17</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -90,7 +90,7 @@
       <!-- Only for the schemas in it. -->
       <groupId>org.cyclonedx</groupId>
       <artifactId>cyclonedx-core-java</artifactId>
-      <version>9.0.5</version>
+      <version>13.5.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

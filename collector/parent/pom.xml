@@ -13,23 +13,28 @@
   <name>Collector: what its modules share</name>
 
   <properties>
+    <!-- conda-forge has no JDK 25 for Windows, so the tests under Wine build the collector for 21,
+         which has no unnamed variables. -->
+    <collector.release>25</collector.release>
+    <maven.compiler.release>${collector.release}</maven.compiler.release>
+    <error-prone.options>-Xep:UnnamedVariable:OFF</error-prone.options>
     <!-- The root locale, which Main sets, and the native access that the jar's manifest allows. -->
     <tests.jvm-options>-Duser.language= -Duser.script= -Duser.country= -Duser.variant= --enable-native-access=ALL-UNNAMED</tests.jvm-options>
     <vertx.version>5.2.5</vertx.version>
-    <vertx-web.version>5.2.3</vertx-web.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
+    <vertx-web.version>5.2.4</vertx-web.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
     <!-- Such as linux_amd64, for a jar that runs only there and has half the size. -->
     <duckdb.platform/>
     <cvss-calculator.version>1.5.1</cvss-calculator.version>
-    <maven-artifact.version>3.9.16</maven-artifact.version>
+    <maven-artifact.version>3.10.3</maven-artifact.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <jmustache.version>1.16</jmustache.version>
-    <axe-core.version>4.10.1</axe-core.version>
+    <jmustache.version>1.17</jmustache.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <echarts.version>6.0.0</echarts.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <common-protos.version>2.64.1</common-protos.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <common-protos.version>2.85.0</common-protos.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <kafka-clients.version>4.4.0</kafka-clients.version>
     <jackson2.version>2.23.1</jackson2.version>
     <slf4j.version>2.0.20</slf4j.version>

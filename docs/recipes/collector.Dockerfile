@@ -1,7 +1,7 @@
 # The collector. Its database needs glibc, so do not take an image of Alpine.
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 
-# collector-download.sh needs curl, which Temurin's images have only up to Java 21.
+# collector-download.sh needs curl, which Temurin's image lacks.
 RUN command -v curl || (apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*)
 
 # Not 644: if the image has no /opt, COPY creates that folder with the same mode.

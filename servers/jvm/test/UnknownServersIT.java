@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Json;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.ServerFolder;
 import dev.usagetelemetry.it.assertion.OurLines;
 import dev.usagetelemetry.it.assertion.PrintedSchema;
@@ -16,6 +15,7 @@ import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ class UnknownServersIT {
   @BeforeAll
   void startAll(@TempDir Path directory) throws IOException {
     this.directory = directory;
-    var java8 = OldJava.jdk(8);
+    var java8 = Jdk.required(8);
     classes = ClientSources.compile(java8, ".", "jvm/Listener.java", directory).toString();
     var hazelcast = Artifacts.classPath("hazelcast-3", "com.hazelcast:hazelcast:3.12.13");
     ClientSources.compile(java8, hazelcast, "jvm/OldHazelcast.java", directory);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.ShadedJar;
 import dev.usagetelemetry.it.artifact.TestedVersions;
@@ -19,6 +18,7 @@ import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Wait;
 import dev.usagetelemetry.it.shop.Setup;
 import dev.usagetelemetry.it.shop.Shape;
@@ -228,7 +228,7 @@ class SpringBootOthersIT {
   private JavaProcess start(
       String main, String version, String jars, Receiver receiver, String... arguments)
       throws IOException {
-    var jdk = version.compareTo("3") < 0 ? OldJava.jdk(8) : Built.jdk();
+    var jdk = version.compareTo("3") < 0 ? Jdk.required(8) : Built.jdk();
     var source = "spring-boot/" + main + ".java";
     var classes = ClientSources.compile(jdk, jars, source, directory.resolve("classes"));
     var process =

@@ -46,7 +46,7 @@ class ClassArchivesIT {
 
   @Test
   void as_an_agentlib_it_keeps_a_cache_that_was_made_without_an_agent() throws Exception {
-    var jdk = Jdk.of(WITH_CACHES).orElseThrow();
+    var jdk = Jdk.required(WITH_CACHES);
     var cache = directory.resolve("cache");
     var server = new EmbeddedServer(directory);
     try (var process =

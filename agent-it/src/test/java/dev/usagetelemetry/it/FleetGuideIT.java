@@ -3,12 +3,12 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.document.FleetGuide;
 import dev.usagetelemetry.it.endpoint.Certificate;
 import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ class FleetGuideIT {
       tomcat.awaitOnConsole("CVE-2026-1");
       assertThat(
               KeyStore.getInstance(
-                      guide.trustInImage(OldJava.jdk(8), "jre/lib").toFile(),
+                      guide.trustInImage(Jdk.required(8), "jre/lib").toFile(),
                       Certificate.PASSWORD.toCharArray())
                   .size())
           .as("authorities that Java 8 has added")

@@ -9,6 +9,7 @@ import dev.usagetelemetry.it.host.EmbeddedServer;
 import dev.usagetelemetry.it.host.EventStore;
 import dev.usagetelemetry.it.process.AgentJar;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,11 +80,11 @@ class IsolationIT {
    * and newer have no SecurityManager.
    */
   @Test
-  @Tag("before-jdk-24")
+  @Tag("any-jdk")
   void reports_even_if_the_server_installs_a_security_manager() throws Exception {
     var server = new EmbeddedServer(directory);
     try (var receiver = new Receiver();
-        var process = server.startGuarded(server.command(receiver))) {
+        var process = server.startGuarded(server.command(receiver).on(Jdk.required(17)))) {
       assertThat(receiver.awaitAny().at("/environment/totalMemory").asLong()).isPositive();
       assertThat(process.err()).doesNotContain("stays off");
     }

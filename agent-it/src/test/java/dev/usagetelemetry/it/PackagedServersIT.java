@@ -3,11 +3,11 @@ package dev.usagetelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.ShadedJar;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.File;
 import java.io.IOException;
@@ -40,8 +40,8 @@ class PackagedServersIT {
   @BeforeAll
   static void compile() throws IOException {
     var libraries = path(libraries(LOG4J) + "/*", jetty("9.4.58.v20250814"));
-    ClientSources.compile(OldJava.jdk(8), libraries, "packaged/Packaged.java", classes);
-    ClientSources.compile(OldJava.jdk(8), libraries, "packaged/Launch.java", launcher);
+    ClientSources.compile(Jdk.required(8), libraries, "packaged/Packaged.java", classes);
+    ClientSources.compile(Jdk.required(8), libraries, "packaged/Launch.java", launcher);
   }
 
   @BeforeEach
@@ -72,7 +72,7 @@ class PackagedServersIT {
 
   @Test
   void a_merged_jar_logs_on_java_8_too() throws Exception {
-    var command = new JavaCommand(directory).on(OldJava.jdk(8));
+    var command = new JavaCommand(directory).on(Jdk.required(8));
     assertOnlyLog("log4j2.log", withoutConsole(command.main(merged(LOG4J), "Packaged", "slf4j")));
   }
 

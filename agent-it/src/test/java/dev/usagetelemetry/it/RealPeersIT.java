@@ -169,7 +169,7 @@ class RealPeersIT {
   private Path image(String name, String modules) throws IOException {
     var image = directory.resolve(name);
     new JavaCommand(directory)
-        .program(Jdk.of(17).orElseThrow().resolve("bin/jlink"), "--output", image.toString())
+        .program(Jdk.required(17).resolve("bin/jlink"), "--output", image.toString())
         .argument("--add-modules", modules + ",java.logging")
         .succeed();
     return image;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WindowsIT {
 
   /** Where {@code .ci/missing} installs it. */
-  private static final String JAVA = onDriveZ("/opt/windows-jdk-17/Library/lib/jvm/bin/java.exe");
+  private static final String JAVA = onDriveZ("/opt/windows-jdk-21/Library/lib/jvm/bin/java.exe");
 
   @TempDir static Path prefix;
 
@@ -91,7 +91,7 @@ class WindowsIT {
   @Test
   void a_stored_key_keeps_the_id_over_a_restart() throws IOException {
     var folder = Files.createDirectories(prefix.resolve("drive_c/key"));
-    ClientSources.compile(Jdk.of(17).orElseThrow(), ".", "old-java/OldServer.java", folder);
+    ClientSources.compile(Jdk.required(17), ".", "old-java/OldServer.java", folder);
     Files.copy(Built.agent(), folder.resolve("agent.jar"));
     Files.copy(Resource.file("/stored-key.json"), folder.resolve("shop.json"));
     var ids = new HashSet<String>();

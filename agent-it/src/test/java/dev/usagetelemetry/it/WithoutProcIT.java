@@ -60,7 +60,7 @@ class WithoutProcIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    var jdk = Jdk.of(8).orElseThrow();
+    var jdk = Jdk.required(8);
     classPath = ClientSources.compile(jdk, ".", "old-java/OldServer.java", classes).toString();
   }
 
@@ -137,7 +137,7 @@ class WithoutProcIT {
    */
   private JavaProcess start(int java, DevFd system, Receiver receiver, String line)
       throws IOException {
-    var jdk = Jdk.of(java).orElseThrow();
+    var jdk = Jdk.required(java);
     Files.writeString(
         directory.resolve("server"),
         """

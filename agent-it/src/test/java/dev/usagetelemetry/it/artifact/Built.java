@@ -26,7 +26,13 @@ public final class Built {
 
   /** The JDK that forked JVMs run on. */
   public static Path jdk() {
-    return path("it.jdk");
+    var named = System.getProperty("it.jdk");
+    return named.matches("[0-9]+") ? Jdk.required(Integer.parseInt(named)) : path("it.jdk");
+  }
+
+  /** The JDK that runs Maven, which is new enough for the collector. */
+  public static Path buildsJdk() {
+    return path("java.home");
   }
 
   public static Path target() {

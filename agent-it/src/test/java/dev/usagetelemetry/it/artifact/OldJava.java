@@ -2,7 +2,6 @@ package dev.usagetelemetry.it.artifact;
 
 import dev.usagetelemetry.it.process.Jdk;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,14 +32,9 @@ public record OldJava(String version, List<Integer> releases) {
     var runs = new ArrayList<Run>();
     for (var release : old.releases()) {
       if (chosen.contains(release.toString())) {
-        runs.add(new Run(old.version(), release, jdk(release)));
+        runs.add(new Run(old.version(), release, Jdk.required(release)));
       }
     }
     return runs;
-  }
-
-  /** Fails if it is not installed. */
-  public static Path jdk(int release) throws IOException {
-    return Jdk.of(release).orElseThrow(() -> new AssertionError("There is no JDK " + release));
   }
 }

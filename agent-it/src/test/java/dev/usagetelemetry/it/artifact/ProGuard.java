@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Runs the real ProGuard, on the JDK that runs the tests, which must have its jmods. */
+/** Runs the real ProGuard, on the JDK under test, which must have its jmods. */
 public final class ProGuard {
 
   private ProGuard() {}
@@ -18,7 +18,7 @@ public final class ProGuard {
    */
   public static Path run(Path directory, String rules) throws IOException {
     var folder = Files.createTempDirectory(directory, "proguard");
-    var jdk = Path.of(System.getProperty("java.home"));
+    var jdk = Built.jdk();
     var all =
         """
         %s

@@ -39,6 +39,6 @@ public final class RunElsewhere {
   public static Optional<String> entryFor(FencedBlock block) {
     return PLACES.keySet().stream()
         .filter(block.text()::startsWith)
-        .max(Comparator.comparing(String::length));
+        .max(Comparator.comparingInt(String::length));
   }
 }

@@ -129,24 +129,21 @@ public final class Terminal implements AutoCloseable {
   }
 
   private JavaCommand shell(Path directory, String commands) {
+    var jdk = commands.contains("collector.jar") ? Built.buildsJdk() : Built.jdk();
     var path =
-        System.getProperty("it.maven.home")
-            + "/bin:"
-            + Built.jdk()
-            + "/bin:"
-            + System.getenv("PATH");
+        System.getProperty("it.maven.home") + "/bin:" + jdk + "/bin:" + System.getenv("PATH");
     var shell =
         new JavaCommand(directory)
             .program(Path.of("/bin/bash"), "-e", "-c", commands)
             .variable("PATH", path)
-            .variable("JAVA_HOME", Built.jdk().toString())
+            .variable("JAVA_HOME", jdk.toString())
             .withQuickJvms();
     var usersOptions = System.getenv().getOrDefault("MAVEN_OPTS", "");
     // To download, Maven needs the real network, and the certificates that the build's JDK trusts.
     return commands.startsWith("mvn ")
         ? shell
             .downloading()
-            .variable("JAVA_HOME", System.getProperty("java.home"))
+            .variable("JAVA_HOME", Built.buildsJdk().toString())
             .variable("MAVEN_OPTS", usersOptions + " -Dmaven.repo.local=" + mavenRepository)
         : network.map(own -> own.join(shell)).orElse(shell);
   }

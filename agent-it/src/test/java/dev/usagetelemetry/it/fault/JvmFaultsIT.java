@@ -68,7 +68,7 @@ class JvmFaultsIT extends Family {
 
   @Override
   List<FaultSequence> courses() throws IOException {
-    var newer = Jdk.of(25).orElseThrow(() -> new AssertionError("JDK 25 is not installed"));
+    var newer = Jdk.required(25);
     var faults = new ArrayList<FaultSequence>();
     for (var options : BOTH) {
       faults.add(jvm(options + " on 17", Built.jdk(), options));

@@ -82,7 +82,10 @@ public final class CollectorJar implements AutoCloseable {
 
   /** A command of the collector, with its options. */
   public static JavaCommand command(Path directory, String... words) {
-    return new JavaCommand(directory).option("-Xmx512m").jar(Built.collector(), words);
+    return new JavaCommand(directory)
+        .on(Built.buildsJdk())
+        .option("-Xmx512m")
+        .jar(Built.collector(), words);
   }
 
   private static String messages(Path directory) {

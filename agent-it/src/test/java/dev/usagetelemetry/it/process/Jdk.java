@@ -5,10 +5,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the JDKs on this machine, and their versions. */
 public final class Jdk {
+
+  private static final Map<Integer, Optional<Path>> INSTALLED = new ConcurrentHashMap<>();
 
   private Jdk() {}
 
@@ -17,14 +21,24 @@ public final class Jdk {
    *
    * @return empty if there is none
    */
-  public static Optional<Path> of(int feature) throws IOException {
-    var found =
-        new JavaCommand(Built.target())
-            .program(Built.findJdk(), Integer.toString(feature))
-            .run()
-            .out()
-            .strip();
-    return found.isEmpty() ? Optional.empty() : Optional.of(Path.of(found));
+  public static Optional<Path> of(int feature) {
+    return INSTALLED.computeIfAbsent(feature, Jdk::find);
+  }
+
+  /** The home of an installed JDK with this feature release. Fails the test if there is none. */
+  public static Path required(int feature) {
+    return of(feature)
+        .orElseThrow(() -> new AssertionError("JDK " + feature + " is not installed"));
+  }
+
+  /** Does not use {@link JavaCommand}, which itself asks for a JDK. */
+  private static Optional<Path> find(int feature) {
+    var script = new ProcessBuilder(Built.findJdk().toString(), Integer.toString(feature));
+    try (var out = script.start().inputReader()) {
+      return out.lines().findFirst().map(Path::of);
+    } catch (IOException unstarted) {
+      throw new UncheckedIOException(unstarted);
+    }
   }
 
   /** The version of the JDK in this folder, such as {@code 17.0.9}. */

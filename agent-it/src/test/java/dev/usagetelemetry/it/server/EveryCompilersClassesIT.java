@@ -1,9 +1,9 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Built;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.ProGuard;
 import dev.usagetelemetry.it.assertion.HookedJar;
+import dev.usagetelemetry.it.process.Jdk;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +43,6 @@ class EveryCompilersClassesIT {
 
   private void assertVerifies(HookedJar jar) throws Exception {
     jar.assertVerifies(CLASSES, Built.jdk(), directory);
-    jar.assertVerifies(CLASSES, OldJava.jdk(8), directory);
+    jar.assertVerifies(CLASSES, Jdk.required(8), directory);
   }
 }

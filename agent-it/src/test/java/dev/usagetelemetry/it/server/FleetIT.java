@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.artifact.Conda;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.assertion.ExpectedMessage;
 import dev.usagetelemetry.it.assertion.OurLines;
@@ -15,6 +14,7 @@ import dev.usagetelemetry.it.document.FleetGuide;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.JavaProcess;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ class FleetIT {
   List<DynamicTest> each_server_is_on_the_page_as_what_it_is_and_each_tool_is_silent()
       throws Exception {
     guide = new FleetGuide(directory);
-    var old = ZooKeeper.alone(new Run("3.5.9", 11, OldJava.jdk(11)), folder());
+    var old = ZooKeeper.alone(new Run("3.5.9", 11, Jdk.required(11)), folder());
     zooKeeper = guide.inImage(old.command()).keepingLedger().start();
     var first =
         new FleetMember(
@@ -156,7 +156,7 @@ class FleetIT {
     var script =
         "Thread.sleep(%s); System.out.println(6 * 7)\n/exit\n".formatted(OVER_A_MINUTE.toMillis());
     var file = Files.writeString(folder().resolve("script.jsh"), script);
-    var jshell = OldJava.jdk(21).resolve("bin/jshell");
+    var jshell = Jdk.required(21).resolve("bin/jshell");
     assertThat(assertSilent(new JavaCommand(folder()).program(jshell, file.toString())))
         .contains("42");
     return null;
@@ -173,7 +173,7 @@ class FleetIT {
         FleetMember.main(
             "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler -version",
             "org.jetbrains.kotlin:kotlin-compiler:2.3.20");
-    assertSilent(compiler.in(folder(), OldJava.jdk(21)));
+    assertSilent(compiler.in(folder(), Jdk.required(21)));
     return null;
   }
 

@@ -1,12 +1,12 @@
 package dev.usagetelemetry.it.server;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.host.Kafka;
 import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ record FleetMember(String name, int java, Launch launch, String product, String 
   }
 
   JavaCommand command(Path directory) throws IOException {
-    return launch.in(directory, OldJava.jdk(java));
+    return launch.in(directory, Jdk.required(java));
   }
 
   /** Nineteen servers. Those that report only after a minute come first. */

@@ -65,8 +65,9 @@ class ObfuscatedServerIT {
 
   @BeforeAll
   static void ship(@TempDir Path shared) throws IOException {
-    var jdk = Path.of(System.getProperty("java.home"));
-    classes = ClientSources.compile(jdk, ".", "obfuscated/Server.java", shared.resolve("classes"));
+    classes =
+        ClientSources.compile(
+            Built.jdk(), ".", "obfuscated/Server.java", shared.resolve("classes"));
     var rules = "-injars '%s'(**.class)\n-keep class com.example.Server { public *; }";
     optimized = ProGuard.run(shared, rules.formatted(classes)).toString();
   }
@@ -253,7 +254,6 @@ class ObfuscatedServerIT {
 
   private void compile(Path jars, String compiler, Path library, String source) throws IOException {
     new JavaCommand(directory)
-        .on(Path.of(System.getProperty("java.home")))
         .mainLine(jars + "/*", compiler)
         .argument("-cp", library.toString(), "-d", compiled().toString())
         .argument(Built.source("obfuscated/" + source).toString())

@@ -17,6 +17,7 @@ import dev.usagetelemetry.it.host.Tomcat;
 import dev.usagetelemetry.it.process.AgentTool;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.SystemCalls;
 import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
@@ -71,7 +72,7 @@ class OldJavaIT {
     var old = runs();
     var all = new ArrayList<>(old);
     for (var release : List.of(17, 21, 25)) {
-      all.add(new Run(old.get(0).version(), release, OldJava.jdk(release)));
+      all.add(new Run(old.get(0).version(), release, Jdk.required(release)));
     }
     var messages = new HashSet<JsonNode>();
     for (var run : all) {
@@ -244,9 +245,9 @@ class OldJavaIT {
 
   @Test
   void java_7_starts_as_it_would_without_the_agent() throws Exception {
-    var told = program(OldJava.jdk(7)).agent("").succeed();
+    var told = program(Jdk.required(7)).agent("").succeed();
     var silenced =
-        program(OldJava.jdk(7)).agent("").variable("USAGE_TELEMETRY_DISABLED", "true").succeed();
+        program(Jdk.required(7)).agent("").variable("USAGE_TELEMETRY_DISABLED", "true").succeed();
 
     assertThat(told.out()).isEqualTo("No server\n");
     assertThat(told.errOfTheProgram())

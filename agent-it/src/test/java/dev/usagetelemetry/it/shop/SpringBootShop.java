@@ -1,11 +1,11 @@
 package dev.usagetelemetry.it.shop;
 
 import dev.usagetelemetry.it.artifact.Artifacts;
-import dev.usagetelemetry.it.artifact.OldJava;
 import dev.usagetelemetry.it.artifact.Run;
 import dev.usagetelemetry.it.artifact.TestedVersions;
 import dev.usagetelemetry.it.artifact.WebArchive;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public final class SpringBootShop extends Shop {
         };
     var tomcat =
         version.compareTo("3") < 0
-            ? new Run(TestedVersions.oldest("tomcat"), 8, OldJava.jdk(8))
+            ? new Run(TestedVersions.oldest("tomcat"), 8, Jdk.required(8))
             : Run.newest("tomcat");
     built = new ClassPathShop(tomcat, libraries, classes);
     if (shape == Shape.DEPLOYED) {

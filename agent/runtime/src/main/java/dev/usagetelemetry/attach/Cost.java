@@ -13,6 +13,7 @@ import tools.jackson.core.JsonGenerator;
  * Measures the agent's cost in classes, processor time and bytes sent, for the command {@code
  * explain}.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class Cost {
 
   private static final String THREAD = "usage-telemetry";

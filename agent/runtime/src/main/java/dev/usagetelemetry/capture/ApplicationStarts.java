@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The servers that a deployed application has started from its container's libraries. Such a server
  * may refer to the application, so the agent must not keep it alive. Not thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class ApplicationStarts {
 
   private static final int MAX_KNOWN_CALLERS = 2_000;

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * seen and found to be garbage collected. Boxed primitives and short strings are held strongly,
  * since nobody else may refer to them.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class CapturedObject {
 
   /**

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * agent's. Such a loader may belong to an application that is undeployed later, though a single one
  * is usually the server's own, as in a Spring Boot jar.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class CustomLoaders {
 
   private final JvmClasses jvm;

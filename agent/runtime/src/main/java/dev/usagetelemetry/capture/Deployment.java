@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the loader only weakly. Of the sets, a deployment has only those of servers and of
  * configurations.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class Deployment {
   /** A start hook in a server's loop can bring ever new objects, which must not fill the heap. */
   private static final int MAX_REPLACED = 1_000;

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Assigns each signal of a profile to a {@link Deployment}, on the server's threads. */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class Deployments {
   private static final int MAX_CLASS_NAMES = 1_000;
 

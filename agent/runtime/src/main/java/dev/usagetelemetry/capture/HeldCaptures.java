@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A stop releases everything. The next start holds only what was captured since that stop, since
  * the server may have dropped the rest. The lock of the {@link ServerRun} guards all changes.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class HeldCaptures {
 
   /** The most servers that are held from sets, in case their {@code until} hook misses a stop. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * short profile, the first of the product's classes stands for the server, or that class in a newer
  * war.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class HostClass {
 
   final LoadersInUse loaders;

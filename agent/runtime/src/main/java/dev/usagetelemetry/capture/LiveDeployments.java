@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * may have failed. A {@link Deployment} counts until its classes are unloaded, its own hooks signal
  * a stop, or its container ends its loader.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class LiveDeployments {
   private final CapturedObjects all;
   private final JvmClasses jvm;

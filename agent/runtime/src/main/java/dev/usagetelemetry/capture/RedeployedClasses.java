@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Recognizes the classes of an application that is deployed again. Keeps no class loader alive, and
  * is not thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class RedeployedClasses {
 
   private final Map<Class<?>, Boolean> classes = new WeakHashMap<>(2);

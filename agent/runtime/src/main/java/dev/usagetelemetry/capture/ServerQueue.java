@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Fills a capture that means {@code started} and keeps the first server. The oldest server that
  * runs is reported, and the others wait in the order of their starts to take over.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class ServerQueue {
 
   private record Waiting(CapturedObject server, WeakReference<Class<?>> woven) {}

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>This object's lock guards every transition, with what the captures and their holder do at it.
  * So if a start and a stop race, the later one wins. Times are values of {@link System#nanoTime}.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class ServerRun {
 
   private enum State {

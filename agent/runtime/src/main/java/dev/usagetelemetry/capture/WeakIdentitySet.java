@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A set that holds objects weakly and compares them by identity. It never calls {@code equals} or
  * {@code hashCode} of a server's objects, since these may do anything.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class WeakIdentitySet {
 
   /** The most objects that a set holds by default, since each costs the host a weak reference. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing is read during the server's start. Instead, a value from a jar is remembered when it
  * is first read, and a file that has changed before that is not believed.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class LoadedFacts {
 
   private static final String VERSION = "Implementation-Version";

@@ -92,7 +92,7 @@ final class ProductOptOuts {
     if (refusals.isEmpty()) {
       ignoredNames.addAll(withoutEffect);
     }
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   private Activity activity() {

@@ -23,6 +23,7 @@ import java.util.Enumeration;
  * <p>Its classes have all permissions, since a server such as OpenSearch 2 installs a
  * SecurityManager after premain.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class IsolatedLoader extends ClassLoader {
 
   private static final String CLASS_SUFFIX = ".classdata";

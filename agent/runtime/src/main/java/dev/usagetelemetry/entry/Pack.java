@@ -46,7 +46,7 @@ public final class Pack {
    * Parses the pack's table of contents by hand: this runs interpreted while a server starts, and
    * {@code DataInputStream} checks each character.
    */
-  @SuppressWarnings("StringCharset") // StandardCharsets would load more classes.
+  @SuppressWarnings({"JdkObsolete", "StringCharset"}) // StandardCharsets would load more classes.
   Pack(byte[] content) throws UnsupportedEncodingException {
     this.content = content;
     int files = number(0);

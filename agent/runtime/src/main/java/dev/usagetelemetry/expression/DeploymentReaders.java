@@ -11,6 +11,7 @@ import java.util.List;
  * deployment that counts. Other fields come from the captures of the whole JVM, unless these have
  * the object of a deployment that has ended.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class DeploymentReaders {
   private final Purpose.Message message;
   private final Readings ofJvm;

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Works only with {@code CompletableFuture}, since the methods of other futures may do anything.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class Completion implements BiConsumer<@Nullable Object, @Nullable Throwable> {
 
   private final Signal signal;

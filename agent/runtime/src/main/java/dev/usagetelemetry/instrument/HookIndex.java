@@ -37,7 +37,7 @@ public final class HookIndex {
    * Adds the hooks from lines that {@link HookLineWriter#write} has written. Avoids a reader and
    * {@code StandardCharsets}, which would load 12 more classes.
    */
-  @SuppressWarnings("StringCharset") // StandardCharsets would load more classes.
+  @SuppressWarnings({"JdkObsolete", "StringCharset"}) // StandardCharsets would load more classes.
   public HookIndex read(InputStream index) throws IOException {
     var text = new String(index.readAllBytes(), "UTF-8");
     var from = 0;

@@ -87,6 +87,7 @@ public final class TextBackports {
   public static final class OfURLDecoder {
     private OfURLDecoder() {}
 
+    @SuppressWarnings("JdkObsolete") // Java 8 has only this method.
     public static String decode(String text, Charset charset) throws UnsupportedEncodingException {
       return URLDecoder.decode(text, charset.name());
     }

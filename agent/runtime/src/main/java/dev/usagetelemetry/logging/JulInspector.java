@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Follows a log record through the handlers of {@code java.util.logging} or of a replacement log
  * manager, including those of parent loggers, to find out whether a person can read it.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class JulInspector {
 
   /**

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether a person can read a text that is given to a logger of Logback, Log4j, SLF4J,
  * Jetty or a façade. A server that uses only the JDK's logging never loads this class.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class LibraryLoggers {
 
   private final LogInspector inspector;

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The loaded classes of a JVM, as {@code Instrumentation} lists them. */
 @FunctionalInterface
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public interface JvmClasses {
 
   Class<?>[] loaded();

@@ -102,7 +102,7 @@ public record Notices(
   private List<Line> linesOf(PlacedVersion version) {
     return lines.stream()
         .filter(line -> version.isIn(line.numbers()) && !version.mayStandFor(line.numbers()))
-        .sorted(Comparator.comparing(line -> -line.numbers().length()))
+        .sorted(Comparator.comparingInt(line -> -line.numbers().length()))
         .toList();
   }
 }

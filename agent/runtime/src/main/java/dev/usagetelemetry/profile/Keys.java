@@ -81,7 +81,7 @@ final class Keys {
     if (strings.isEmpty()) {
       throw json.error("expected at least one string");
     }
-    return strings;
+    return List.copyOf(strings);
   }
 
   @Nullable Jsonc get(String key) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Checks whether the methods that would signal a product's start exist in the version that this JVM
  * has.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 final class StartMethods {
   private static final String APACHE = "org.apache.";
 

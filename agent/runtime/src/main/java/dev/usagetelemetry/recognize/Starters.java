@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out from the stack of its start which code has started a server. */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class Starters {
 
   /**

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A loader that is merely closed has not ended, since a launcher may close it and serve on.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class EndedLoaders {
 
   private EndedLoaders() {}

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * profile need not call {@code get()}. An empty wrapper yields null. The client proxy of a CDI bean
  * is a wrapper too.
  */
+@SuppressWarnings("ReferenceEquality") // Must not call the equals of a host's object.
 public final class Unwrapping {
 
   /**

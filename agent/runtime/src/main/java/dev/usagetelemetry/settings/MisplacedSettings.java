@@ -40,7 +40,7 @@ public final class MisplacedSettings {
         lines.add(LogLine.SETTING_OF_AN_APPLICATION.with(Key.propertyOf(key), Key.variableOf(key)));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /**

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * war, and the kept object can be {@code gone}. "Doubt" means that an opt-out cannot rely on the
  * capture.
  */
+@SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 class KeepTableTest {
 
   static final class Hooked {}

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 class WeakIdentitySetTest {
 
   /** Claims to equal every other instance, and throws when asked for its hash code. */

@@ -34,7 +34,7 @@ class AnyStatementsTest {
   private static final int TRIES = 400;
 
   /** Where somebody can say something about a key. */
-  private enum Place {
+  enum Place {
     ARGUMENTS,
     PROPERTY,
     PROPERTY_SET_BY_THE_SERVER,
@@ -52,13 +52,13 @@ class AnyStatementsTest {
       Set.of(Place.VARIABLE_OF_THE_PRODUCT, Place.MISSPELLED_VARIABLE);
 
   /** A way to type a value. */
-  private record Form(String before, String after, boolean inCapitals) {
+  record Form(String before, String after, boolean inCapitals) {
     String of(String value) {
       return before + (inCapitals ? value.toUpperCase(Locale.ROOT) : value) + after;
     }
   }
 
-  private record Input(Place place, String key, String value, Form form) {
+  record Input(Place place, String key, String value, Form form) {
     String typed() {
       return form.of(value);
     }

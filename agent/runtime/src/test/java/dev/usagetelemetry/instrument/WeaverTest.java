@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loads and runs woven classes, since the JVM's verifier is the strictest check of the weaver. */
+@SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 public class WeaverTest { // public for the classes that it weaves
 
   private static final Taken THIS = new Taken(Taken.THIS);

@@ -42,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "an empty file counts as a log only with /proc")
 @Tag("full")
+@SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 class LogConfigurationsTest {
 
   static final String TEXT =

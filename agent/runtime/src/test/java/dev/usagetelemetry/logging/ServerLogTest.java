@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 class ServerLogTest {
 
   private static final String TEXT = "Telemetry {} {0} %s ${java:version}\nsecond line";

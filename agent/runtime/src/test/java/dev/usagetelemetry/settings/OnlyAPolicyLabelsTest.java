@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each source of settings asks for a service label, by the policy's key and by its header field.
  */
 class OnlyAPolicyLabelsTest {
-  private enum Source {
+  enum Source {
     ARGUMENTS,
     PROPERTY,
     VARIABLE,

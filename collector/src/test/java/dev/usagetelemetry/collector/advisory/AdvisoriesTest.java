@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -270,7 +271,8 @@ class AdvisoriesTest {
   @ParameterizedTest
   @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
   void a_file_with_only_a_byte_order_mark_is_empty(String encoding) throws IOException {
-    var file = Files.write(folder.resolve("osv.json"), "\ufeff".getBytes(encoding));
+    var file =
+        Files.write(folder.resolve("osv.json"), "\ufeff".getBytes(Charset.forName(encoding)));
 
     assertThatThrownBy(() -> Osv.read("tomcat", file, BUILT_IN, warnings::add))
         .hasMessageContaining("osv.json is empty");

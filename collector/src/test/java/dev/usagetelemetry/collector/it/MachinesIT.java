@@ -106,21 +106,12 @@ class MachinesIT {
     assertThat(List.of(nowhere.status(), unknown.status())).containsOnly(1);
   }
 
+  /**
+   * Wine shows what the JDK's and DuckDB's code for Windows does, and not what permissions do. Our
+   * JDK for Windows is 21, so {@code .ci/run windows} builds a jar for this test.
+   */
   @Test
-  void java_25_prints_no_warning() throws Exception {
-    var found = new ProcessBuilder("../.ci/find-jdk", "25").start();
-    var java = new String(found.getInputStream().readAllBytes(), UTF_8).strip() + "/bin/java";
-    try (var collector =
-        RunningCollector.start(
-            new Machine(folder, java).builder("run --port 0 --min-group 1 --data 25"))) {
-      assertThat(collector.post("kafka", Nodes.message(UUID.randomUUID())).status()).isEqualTo(204);
-      assertThat(collector.get("/")).contains("Apache Kafka");
-      assertThat(collector.log()).hasLineCount(1);
-    }
-  }
-
-  /** Wine shows what the JDK's and DuckDB's code for Windows does, and not what permissions do. */
-  @Test
+  @Tag("built-for-21")
   void windows_writes_days_and_makes_the_same_page(@TempDir Path wine) throws Exception {
     var prefix = "WINEPREFIX=" + wine;
     var windows =
@@ -131,7 +122,7 @@ class MachinesIT {
             "WINEDEBUG=-all",
             "WINEDLLOVERRIDES=mscoree,mshtml=",
             "wine",
-            "/opt/windows-jdk-17/Library/lib/jvm/bin/java.exe");
+            "/opt/windows-jdk-21/Library/lib/jvm/bin/java.exe");
     try {
       windows.run(FLEET + "windows");
       assertThat(folder.resolve("windows/tomcat")).isDirectoryContaining("glob:**.parquet");

@@ -86,7 +86,7 @@ final class BrandWarnings {
     if (products.stream().anyMatch(takesRelease)) {
       lines.addAll(aboutCut(release));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static List<String> aboutCut(String version) {

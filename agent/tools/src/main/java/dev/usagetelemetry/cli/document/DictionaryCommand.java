@@ -162,7 +162,7 @@ public final class DictionaryCommand extends Command {
     var before = new HashMap<String, FieldSet>();
     ids.forEach(id -> before.put(id, new FieldSet(Map.of())));
     OldFields.lines(old, List.copyOf(ids)).forEach((id, line) -> before.put(id, FieldSet.of(line)));
-    return before;
+    return Map.copyOf(before);
   }
 
   /**

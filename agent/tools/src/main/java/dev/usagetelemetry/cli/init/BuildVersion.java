@@ -56,7 +56,7 @@ final class BuildVersion {
             artifacts.stream().filter(this::hasNameOf),
             guessable.stream().filter(each -> isNamedAfterTheClass(each) && !isBundled(each)),
             guessable.stream().filter(each -> artifacts.size() == 1 && hasOneRootPackage()))
-        .flatMap(matches -> matches.max(Comparator.comparing(this::wordsInClassName)).stream())
+        .flatMap(matches -> matches.max(Comparator.comparingLong(this::wordsInClassName)).stream())
         .findFirst();
   }
 

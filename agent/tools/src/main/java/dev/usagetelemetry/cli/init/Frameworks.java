@@ -68,7 +68,9 @@ final class Frameworks {
             .filter(name -> !name.matches("(io\\.quarkiverse|org\\.jboss)\\..*"))
             .sorted(Comparator.comparing(this::isInLibrary).thenComparing(name -> name))
             .collect(Collectors.groupingBy(Product::rootPackageOf));
-    return beansByRoot.values().stream().max(Comparator.comparing(List::size)).map(it -> it.get(0));
+    return beansByRoot.values().stream()
+        .max(Comparator.comparingInt(List::size))
+        .map(it -> it.get(0));
   }
 
   /**

@@ -82,7 +82,7 @@ final class StartSearch {
     found.sort(
         Comparator.comparing((Candidate each) -> hasNoObject(each.method()))
             .thenComparing(Candidate::evidence)
-            .thenComparing(each -> rankOfName(each.method().name().name()))
+            .thenComparingInt(each -> rankOfName(each.method().name().name()))
             .thenComparing(each -> !each.method().is(Opcodes.ACC_PUBLIC)));
     if (!found.isEmpty()) {
       ownPartOf(found.get(0).method(), found)

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Resolves the types of a profile's conditions and arithmetic. It also notes comparisons with a
  * value that never occurs, such as a misspelled enum constant.
  */
+@SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 final class ConditionResolver {
 
   private final TypeResolver resolver;

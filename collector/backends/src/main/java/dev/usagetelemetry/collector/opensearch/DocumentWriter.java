@@ -131,7 +131,7 @@ public final class DocumentWriter implements DayStore, TopicStore {
     var half = messages.size() / 2;
     var failed = new ArrayList<>(write(messages.subList(0, half), content, tolerated));
     failed.addAll(write(messages.subList(half, messages.size()), content, tolerated));
-    return failed;
+    return List.copyOf(failed);
   }
 
   /**

@@ -57,7 +57,7 @@ public final class SenderAddresses {
       var parameter = FOR.matcher(element);
       hops.add(parameter.find() ? parameter.group(1).replace("\"", "") : "");
     }
-    return hops;
+    return List.copyOf(hops);
   }
 
   private static String withoutPort(String hop) {

@@ -72,6 +72,6 @@ final class ListFile {
       summary.add(
           " has no end of support: that is the second date, as in \"tomcat 8.5 2016-03-17 2024-03-31\"");
     }
-    return summary;
+    return List.copyOf(summary);
   }
 }

@@ -21,7 +21,7 @@ public final class VersionOrder implements Comparator<String> {
               VersionOrder::nearest,
               Comparator.nullsFirst(Comparator.<PlacedVersion>naturalOrder()))
           // Shorter text first, so that build 9 sorts before build 10.
-          .thenComparing(String::length)
+          .thenComparingInt(String::length)
           .thenComparing(Comparator.naturalOrder());
 
   @Override

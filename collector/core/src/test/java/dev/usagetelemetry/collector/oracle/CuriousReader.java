@@ -108,7 +108,7 @@ final class CuriousReader {
             .map(JsonNode::asLong)
             .toList();
     if (!GroupChecks.isApproximate(chart)) {
-      return bars;
+      return List.copyOf(bars);
     }
     blurred(field, Collections.min(numbers), oracle.allNodes - GroupChecks.total(chart));
     if (GroupChecks.looksRounded(chart, world.minGroup())) {

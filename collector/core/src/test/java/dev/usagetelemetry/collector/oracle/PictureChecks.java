@@ -87,7 +87,7 @@ final class PictureChecks {
             .filter(each -> each.value(field) != null)
             .collect(groupingBy(each -> String.valueOf(each.value(field))));
     return byValue.entrySet().stream()
-        .sorted(Comparator.comparing(group -> -group.getValue().size()))
+        .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
         .limit(5)
         .filter(group -> Verdict.shares(group.getValue(), each -> true) >= 40)
         .map(Map.Entry::getKey)

@@ -29,7 +29,7 @@ class TenServicesTest {
   private static final String EXPOSED = "3.9.0";
   private static final String CLEAR = "4.0.0";
 
-  private enum Habit {
+  enum Habit {
     NEVER_DEPLOY(1_000 * DAY),
     DEPLOY_WEEKLY(7 * DAY),
     DEPLOY_FOUR_TIMES_A_DAY(6 * HOUR),

@@ -47,7 +47,7 @@ class VersionOrderTest {
         assertThat(Integer.signum(placed(one).compareTo(placed(other))))
             .as("%s and %s", one, other)
             .isEqualTo(mavens);
-        assertThat(mavens * new VersionOrder().compare(one, other))
+        assertThat(mavens * Integer.signum(new VersionOrder().compare(one, other)))
             .as("%s and %s", one, other)
             .isNotNegative();
       }
