@@ -272,9 +272,9 @@
                 <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-1.2-api</artifactId><version>${log4j.version}</version></artifactItem>
                 <artifactItem><groupId>org.jboss.logmanager</groupId><artifactId>jboss-logmanager</artifactId><version>2.1.19.Final</version></artifactItem>
                 <artifactItem><groupId>org.jboss.logmanager</groupId><artifactId>jboss-logmanager</artifactId><version>3.2.2.Final</version><destFileName>jboss-logmanager-3.jar</destFileName></artifactItem>
-                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-constraint</artifactId><version>2.22.2</version></artifactItem>
-                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-net</artifactId><version>2.22.2</version></artifactItem>
-                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-os</artifactId><version>2.22.2</version></artifactItem>
+                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-constraint</artifactId><version>2.9.0</version></artifactItem>
+                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-net</artifactId><version>2.9.0</version></artifactItem>
+                <artifactItem><groupId>io.smallrye.common</groupId><artifactId>smallrye-common-os</artifactId><version>2.9.0</version></artifactItem>
                 <artifactItem><groupId>org.wildfly.common</groupId><artifactId>wildfly-common</artifactId><version>1.5.4.Final</version></artifactItem>
                 <artifactItem><groupId>org.apache.tomcat</groupId><artifactId>tomcat-juli</artifactId><version>11.0.30</version></artifactItem>
                 <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>${scala.version}</version></artifactItem>

@@ -15,7 +15,7 @@
     <encoder><pattern>%-5.20m%n</pattern></encoder>
   </appender>
   <appender name="CUT_AT_200" class="ch.qos.logback.core.FileAppender">
-    <file>@folder@/cut.log</file>
+    <file>@folder@/cut-at-200.log</file>
     <encoder><pattern>%-5.200m%n</pattern></encoder>
   </appender>
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
