@@ -7,6 +7,7 @@ import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.endpoint.Receiver;
 import dev.usagetelemetry.it.process.ClientSources;
 import dev.usagetelemetry.it.process.JavaCommand;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,8 +66,10 @@ class CdiBeansIT {
         Files.writeString(
             directory.resolve("CdiShop.java"),
             container.equals("old weld") ? text.replace("jakarta.", "javax.") : text);
+    // This OpenWebBeans cannot read the class files of Java 25.
+    var compiler = Jdk.required(17);
     var classes =
-        ClientSources.compile(Built.jdk(), jars, source.toString(), directory.resolve("classes"));
+        ClientSources.compile(compiler, jars, source.toString(), directory.resolve("classes"));
     var profile =
         Files.writeString(directory.resolve("shop.json"), PROFILE.formatted(keep, condition));
     try (var receiver = new Receiver();
