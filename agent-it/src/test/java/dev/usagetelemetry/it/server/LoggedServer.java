@@ -153,11 +153,21 @@ abstract class LoggedServer implements RealServer {
     return Files.exists(directory.resolve(LOG)) ? read(LOG) : process.console();
   }
 
-  /** A log file in its directory; empty if the server has not logged yet. */
+  /**
+   * A log file in its directory; empty if the server has not logged yet. It includes what the
+   * server has moved to a file such as {@code server.log.2027-01-07}, if a test runs over midnight.
+   */
   final String read(String file) {
-    try {
-      var log = directory.resolve(file);
-      return Files.exists(log) ? Files.readString(log) : "";
+    var log = directory.resolve(file);
+    if (!Files.exists(log)) {
+      return "";
+    }
+    try (var days = Files.newDirectoryStream(log.getParent(), log.getFileName() + ".????-??-??")) {
+      var text = new StringBuilder();
+      for (var day : days) {
+        text.append(Files.readString(day));
+      }
+      return text + Files.readString(log);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
