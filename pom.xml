@@ -173,6 +173,7 @@
           <version>3.5.0</version>
         </plugin>
         <plugin>
+          <!-- .mvn/maven.config makes it copy, since a hard link would change with the next build. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.2.0</version>
