@@ -32,7 +32,7 @@
     <project.build.outputTimestamp>2027-01-05T20:40:00Z</project.build.outputTimestamp>
 
     <!-- The agent, its commands, its Maven plug-in and the tests' example servers run on other
-         people's JVMs. The collector has a JVM of its own, and is written in Java 25. -->
+         people's JVMs. The collector has a JVM of its own, and is compiled for Java 25. -->
     <maven.compiler.release>17</maven.compiler.release>
 
     <byte-buddy.version>1.18.18</byte-buddy.version>
@@ -734,7 +734,7 @@
       <id>full</id>
       <properties>
         <tests.groups>full</tests.groups>
-        <tests.excluded>footprint | processor-time | built-for-21</tests.excluded>
+        <tests.excluded>footprint | processor-time | built-for-17</tests.excluded>
       </properties>
       <build>
         <plugins>

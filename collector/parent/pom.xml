@@ -13,11 +13,11 @@
   <name>Collector: what its modules share</name>
 
   <properties>
-    <!-- conda-forge has no JDK 25 for Windows, so the tests under Wine build the collector for 21,
-         which has no unnamed variables. -->
+    <!-- The tests for Windows build the collector for 17, since newer JDKs crash under Debian 12's
+         Wine. So Error Prone must not ask for newer syntax. -->
     <collector.release>25</collector.release>
     <maven.compiler.release>${collector.release}</maven.compiler.release>
-    <error-prone.options>-Xep:UnnamedVariable:OFF</error-prone.options>
+    <error-prone.options>-Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF</error-prone.options>
     <!-- The root locale, which Main sets, and the native access that the jar's manifest allows. -->
     <tests.jvm-options>-Duser.language= -Duser.script= -Duser.country= -Duser.variant= --enable-native-access=ALL-UNNAMED</tests.jvm-options>
     <vertx.version>5.2.5</vertx.version>

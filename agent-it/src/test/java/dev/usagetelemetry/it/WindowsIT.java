@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WindowsIT {
 
   /** Where {@code .ci/missing} installs it. */
-  private static final String JAVA = onDriveZ("/opt/windows-jdk-21/Library/lib/jvm/bin/java.exe");
+  private static final String JAVA = onDriveZ("/opt/windows-jdk-17/Library/lib/jvm/bin/java.exe");
 
   @TempDir static Path prefix;
 

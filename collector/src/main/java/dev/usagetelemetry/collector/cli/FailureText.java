@@ -30,12 +30,14 @@ final class FailureText {
    * null.
    */
   private static @Nullable String reason(FileSystemException failure) {
-    return switch (failure) {
-      case NoSuchFileException missing -> "does not exist";
-      case AccessDeniedException denied -> "may not be read or written by this user";
-      case FileAlreadyExistsException aFile -> "is not a folder";
-      case NotDirectoryException aFile -> "is not a folder";
-      default -> null;
-    };
+    if (failure instanceof NoSuchFileException) {
+      return "does not exist";
+    } else if (failure instanceof AccessDeniedException) {
+      return "may not be read or written by this user";
+    } else if (failure instanceof FileAlreadyExistsException
+        || failure instanceof NotDirectoryException) {
+      return "is not a folder";
+    }
+    return null;
   }
 }

@@ -108,10 +108,10 @@ class MachinesIT {
 
   /**
    * Wine shows what the JDK's and DuckDB's code for Windows does, and not what permissions do. Our
-   * JDK for Windows is 21, so {@code .ci/run windows} builds a jar for this test.
+   * JDK for Windows is 17, so {@code .ci/run windows} builds a jar for this test.
    */
   @Test
-  @Tag("built-for-21")
+  @Tag("built-for-17")
   void windows_writes_days_and_makes_the_same_page(@TempDir Path wine) throws Exception {
     var prefix = "WINEPREFIX=" + wine;
     var windows =
@@ -122,7 +122,7 @@ class MachinesIT {
             "WINEDEBUG=-all",
             "WINEDLLOVERRIDES=mscoree,mshtml=",
             "wine",
-            "/opt/windows-jdk-21/Library/lib/jvm/bin/java.exe");
+            "/opt/windows-jdk-17/Library/lib/jvm/bin/java.exe");
     try {
       windows.run(FLEET + "windows");
       assertThat(folder.resolve("windows/tomcat")).isDirectoryContaining("glob:**.parquet");

@@ -55,34 +55,30 @@ public record Rule(Kind kind, int percent) {
   }
 
   private Optional<String> text(Finding finding) {
-    return switch (finding) {
-      case Finding.Comparison nodes
-          when (nodes.version() == null) == (kind == Kind.DIP)
-              && hasFallen(nodes.before(), nodes.now()) ->
-          Optional.of(fall(nodes));
-      case Finding.Silence silence when kind == Kind.DIP ->
-          Optional.of(
-              "%s: no node has reported since %s".formatted(silence.product(), silence.last()));
-      case Finding.Unreadable damaged when kind == Kind.DIP ->
-          Optional.of(
-              "%s: the stored messages of %s cannot be read"
-                  .formatted(damaged.product(), damaged.day()));
-      default -> Optional.empty();
-    };
-  }
-
-  private static String fall(Finding.Comparison nodes) {
-    return "%s%s: %,d %s on %s, after %,d %s"
-        .formatted(
-            nodes.product(),
-            nodes.version() == null ? "" : " " + nodes.version(),
-            nodes.now(),
-            nodes.now() == 1 ? "node" : "nodes",
-            nodes.day(),
-            nodes.before(),
-            nodes.earlier().equals(nodes.day().minusWeeks(1))
-                ? "a week before"
-                : "on " + nodes.earlier());
+    if (finding instanceof Finding.Comparison nodes
+        && (nodes.version() == null) == (kind == Kind.DIP)
+        && hasFallen(nodes.before(), nodes.now())) {
+      return Optional.of(
+          "%s%s: %,d %s on %s, after %,d %s"
+              .formatted(
+                  nodes.product(),
+                  nodes.version() == null ? "" : " " + nodes.version(),
+                  nodes.now(),
+                  nodes.now() == 1 ? "node" : "nodes",
+                  nodes.day(),
+                  nodes.before(),
+                  nodes.earlier().equals(nodes.day().minusWeeks(1))
+                      ? "a week before"
+                      : "on " + nodes.earlier()));
+    } else if (kind == Kind.DIP && finding instanceof Finding.Silence silence) {
+      return Optional.of(
+          "%s: no node has reported since %s".formatted(silence.product(), silence.last()));
+    } else if (kind == Kind.DIP && finding instanceof Finding.Unreadable damaged) {
+      return Optional.of(
+          "%s: the stored messages of %s cannot be read"
+              .formatted(damaged.product(), damaged.day()));
+    }
+    return Optional.empty();
   }
 
   private boolean hasFallen(long before, long now) {

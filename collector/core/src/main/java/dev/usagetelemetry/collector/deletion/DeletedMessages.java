@@ -72,7 +72,7 @@ public final class DeletedMessages {
       }
       entries.add(
           new Entry(
-              parts.getFirst(),
+              parts.get(0),
               parts.get(1),
               parts.get(2),
               parts.get(3),
@@ -137,7 +137,7 @@ public final class DeletedMessages {
     try (lock) {
       var lines = new LinkedHashSet<>(List.of(HEADER));
       for (var line : DataFolder.lines(data.deletedMessages())) {
-        var position = of(List.of(line), data).entries.getFirst().beforePosition().atMost(end);
+        var position = of(List.of(line), data).entries.get(0).beforePosition().atMost(end);
         lines.add(line.replaceFirst("\\S+$", "") + part(position.entries().stream()));
       }
       data.replace(data.deletedMessages(), lines);

@@ -18,8 +18,7 @@ public final class Rows {
   public record Range(long from, long to) {
     public static Range of(Connection connection, String table) throws SQLException {
       return new Range(
-          0,
-          number(Rows.of(connection, "SELECT max(rowid) + 1 FROM " + table).getFirst().getFirst()));
+          0, number(Rows.of(connection, "SELECT max(rowid) + 1 FROM " + table).get(0).get(0)));
     }
 
     public String condition() {

@@ -98,12 +98,12 @@ final class LineReader {
     var version = cell(cells, named.version());
     if (product == null
         || version.isEmpty()
-        || !(isVersion(product, version.getFirst()) || VersionNumbers.isLine(version.getFirst()))) {
+        || !(isVersion(product, version.get(0)) || VersionNumbers.isLine(version.get(0)))) {
       return Optional.empty();
     }
     var dates =
         List.of(date(cell(cells, named.released())), date(cell(cells, named.supportEnds())));
-    return Optional.of(List.of(new Entry(product, version.getFirst(), dates)));
+    return Optional.of(List.of(new Entry(product, version.get(0), dates)));
   }
 
   private static List<String> cell(List<String> cells, int at) {
@@ -196,7 +196,7 @@ final class LineReader {
   private static boolean isLine(String word, List<Entry> before) {
     return VersionNumbers.isLine(word)
         && (before.isEmpty()
-            || (VersionNumbers.isLine(before.getFirst().version())
-                && before.getLast().dates().isEmpty()));
+            || (VersionNumbers.isLine(before.get(0).version())
+                && before.get(before.size() - 1).dates().isEmpty()));
   }
 }

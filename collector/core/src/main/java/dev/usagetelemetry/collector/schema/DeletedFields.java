@@ -38,7 +38,8 @@ public record DeletedFields(List<String> names) {
       for (var key : path.subList(0, path.size() - 1)) {
         parent = parent.path(key);
       }
-      hasChanged |= parent instanceof ObjectNode section && section.remove(path.getLast()) != null;
+      hasChanged |=
+          parent instanceof ObjectNode section && section.remove(path.get(path.size() - 1)) != null;
     }
     if (message.get(SchemaField.UNKNOWN) instanceof ArrayNode lost) {
       var before = lost.size();
@@ -65,7 +66,7 @@ public record DeletedFields(List<String> names) {
   }
 
   private static void remove(JsonNode schema, List<String> path) {
-    var key = path.getFirst();
+    var key = path.get(0);
     if (path.size() > 1) {
       remove(schema.path(PROPERTIES).path(key), path.subList(1, path.size()));
       return;

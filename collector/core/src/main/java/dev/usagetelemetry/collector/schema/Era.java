@@ -75,7 +75,7 @@ public record Era(List<Long> from, Set<Integer> releases, boolean isCertain) {
     }
     byVersion.forEach((version, own) -> {
       eras.add(new Era(version, own, true));
-      var nextLine = filled(Stream.of(version.getFirst(), version.get(1) + 1));
+      var nextLine = filled(Stream.of(version.get(0), version.get(1) + 1));
       var next = byVersion.higherEntry(version);
       if (next == null || ORDER.compare(nextLine, next.getKey()) < 0) {
         var neighbors = new HashSet<>(own);

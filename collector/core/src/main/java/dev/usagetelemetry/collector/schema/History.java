@@ -49,7 +49,7 @@ public final class History {
   }
 
   public ReleaseSchema newest() {
-    return releases.getLast();
+    return releases.get(releases.size() - 1);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class History {
    */
   public boolean owns(Era era, SchemaField field) {
     var alike = lookalikes(field);
-    var isPastTheNewest = era.from().equals(eras.getLast().from());
+    var isPastTheNewest = era.from().equals(eras.get(eras.size() - 1).from());
     return alike.size() == 1
         || (!isPastTheNewest
             && alike.stream().allMatch(each -> mayReport(era, each, "") == each.equals(field)));
@@ -145,7 +145,7 @@ public final class History {
       return false;
     }
     return releases.stream()
-            .map(release -> release.document().path("properties").path(token.sentAs().getFirst()))
+            .map(release -> release.document().path("properties").path(token.sentAs().get(0)))
             .filter(list -> list.has("properties"))
             .anyMatch(list -> !list.path("properties").has(token.sentAs().get(1)))
         && !isRetired(token);

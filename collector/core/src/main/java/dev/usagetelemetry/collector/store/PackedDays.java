@@ -114,12 +114,12 @@ public final class PackedDays {
     for (var row : Rows.of(connection, LAYOUTS.with("files", DuckDb.fileList(files)).sql())) {
       byLayout
           .computeIfAbsent(String.valueOf(row.get(1)), none -> new ArrayList<>())
-          .add(Path.of(String.valueOf(row.getFirst())));
+          .add(Path.of(String.valueOf(row.get(0))));
     }
     var selects = new ArrayList<String>();
     for (var alike : byLayout.values()) {
       var columns = new ArrayList<String>();
-      StoredColumn.in(connection, alike.getFirst())
+      StoredColumn.in(connection, alike.get(0))
           .forEach(
               (column, name) -> columns.add(DuckDb.quoteIdentifier(name) + " AS " + alias(column)));
       selects.add(
@@ -147,9 +147,9 @@ public final class PackedDays {
       fields.forEach(field -> columns.put(field.column(), value(field, value)));
       if (fields.isEmpty() && !column.sentAs().equals(MergedMessages.FINGERPRINTS)) {
         columns.put(column.takeName(taken), value);
-      } else if (fields.size() > 1 && fields.getFirst().kind() != Kind.WORD) {
+      } else if (fields.size() > 1 && fields.get(0).kind() != Kind.WORD) {
         columns.put(
-            fields.getFirst().column() + UNASSIGNED,
+            fields.get(0).column() + UNASSIGNED,
             only(
                 era -> fields.stream().noneMatch(field -> history.owns(era, field)),
                 reported(fields, value),
@@ -183,7 +183,7 @@ public final class PackedDays {
    * in an omitted entry.
    */
   private String reported(List<SchemaField> fields, String value) {
-    var first = fields.getFirst();
+    var first = fields.get(0);
     var unlessNone =
         switch (first.kind()) {
           case SIZE, WORD ->

@@ -52,7 +52,7 @@ public final class RefusedCounts {
           "SELECT day, sum(refused) FROM %s WHERE product = %s GROUP BY day"
               .formatted(DuckDb.messages(own), DuckDb.quoteLiteral(product));
       for (var row : Rows.of(connection, sql)) {
-        counts.put(LocalDate.parse(String.valueOf(row.getFirst())), Rows.number(row.get(1)));
+        counts.put(LocalDate.parse(String.valueOf(row.get(0))), Rows.number(row.get(1)));
       }
     }
     return counts;

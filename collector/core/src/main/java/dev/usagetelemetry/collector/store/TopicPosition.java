@@ -144,7 +144,7 @@ public record TopicPosition(Map<String, Long> next) {
     }
     var next = new TreeMap<String, Long>();
     for (var row : Rows.of(day, "SELECT partition, max(next) FROM topic_position GROUP BY 1")) {
-      next.put(String.valueOf(row.getFirst()), Rows.number(row.get(1)));
+      next.put(String.valueOf(row.get(0)), Rows.number(row.get(1)));
     }
     return new TopicPosition(next);
   }

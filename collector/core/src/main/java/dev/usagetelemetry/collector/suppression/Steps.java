@@ -84,9 +84,7 @@ final class Steps {
     // A single range that includes every possible value, such as "0 or more", tells the reader
     // nothing.
     var hasEveryValue =
-        ranges.size() == 1
-            && ranges.getFirst().from() <= 0
-            && ranges.getFirst().to() == Long.MAX_VALUE;
+        ranges.size() == 1 && ranges.get(0).from() <= 0 && ranges.get(0).to() == Long.MAX_VALUE;
     return hasEveryValue ? List.of() : ranges;
   }
 

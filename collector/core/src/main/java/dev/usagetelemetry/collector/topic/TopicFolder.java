@@ -87,7 +87,7 @@ public final class TopicFolder implements TopicStore {
             .filter(record -> !deleted.cover(record))
             .map(TopicRecord::message)
             .toList();
-    writer.write(records.getFirst().day(), day -> day.append(messages, new TopicPosition(next)));
+    writer.write(records.get(0).day(), day -> day.append(messages, new TopicPosition(next)));
   }
 
   @Override

@@ -64,7 +64,7 @@ final class SyntheticSizes {
    * one installation in 27 a month.
    */
   private long javaVersion() {
-    var passed = report.day() - installation().releases().getFirst().date().toEpochDay();
+    var passed = report.day() - installation().releases().get(0).date().toEpochDay();
     var at = SeededRandom.of(installation().seed(), "java".hashCode()) + passed / 800.0;
     return at < 0.4 ? 17 : at < 0.85 ? 21 : 25;
   }

@@ -97,7 +97,7 @@ public final class Row {
   }
 
   public String name() {
-    return String.valueOf(cells.getFirst());
+    return String.valueOf(cells.get(0));
   }
 
   /**

@@ -85,7 +85,7 @@ final class ServiceRisks {
         withJava.stream().flatMap(part -> Stream.ofNullable(judge(part).shown().supportEnds()));
     var inside = parts.subList(1, parts.size());
     return new Services.Stack(
-        judge(parts.getFirst()).shown(),
+        judge(parts.get(0)).shown(),
         shown(inside, RunningVersion::isReported),
         judge(java).shown(),
         risk(nodeRisk.verdict(), advisories, catalog.supportOf(withJava, today), ends),
@@ -102,7 +102,7 @@ final class ServiceRisks {
             .filter(each -> !each.risk().advisories().isEmpty())
             .sorted(
                 Comparator.comparing(
-                    each -> each.risk().advisories().getFirst(), Advisory.MOST_SEVERE_FIRST))
+                    each -> each.risk().advisories().get(0), Advisory.MOST_SEVERE_FIRST))
             .map(each -> new Services.Vulnerable(each.shown(), each.upgrade()))
             .toList(),
         Instant.ofEpochSecond(nodes.from()));
@@ -110,7 +110,7 @@ final class ServiceRisks {
 
   private Services.Risk together(List<Services.Stack> stacks, NodeRisk allParts) {
     if (stacks.size() == 1) {
-      return stacks.getFirst().risk();
+      return stacks.get(0).risk();
     }
     var risks = stacks.stream().map(Services.Stack::risk).toList();
     return risk(

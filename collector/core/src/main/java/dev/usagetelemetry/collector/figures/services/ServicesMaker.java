@@ -47,7 +47,7 @@ public final class ServicesMaker {
   /** Adds the sightings of one product. */
   public void add(List<Sighting> own) {
     sightings.addAll(own);
-    unread += own.isEmpty() ? 0 : own.getFirst().ofProduct() - own.size();
+    unread += own.isEmpty() ? 0 : own.get(0).ofProduct() - own.size();
   }
 
   /**
