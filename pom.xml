@@ -236,6 +236,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
+            <!-- By itself, Failsafe ignores -DskipTests. -->
+            <skip>${skipTests}</skip>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <!-- Most modules lack a named test, so .mvn/named-tests.bsh checks the whole build. -->

@@ -225,7 +225,7 @@
           </execution>
         </executions>
         <configuration>
-          <skipTests>${skipCollectorTests}</skipTests>
+          <skip>${skipCollectorTests}</skip>
           <!-- While one test waits for a browser or a kill, another one runs. -->
           <forkCount>${test.forks}</forkCount>
           <runOrder>reversealphabetical</runOrder>
