@@ -66,7 +66,7 @@ class HouseTest {
 
   /** By then, the server has chosen its default file system. */
   private static final String ASKED_WHEN_THE_SERVER_HAS_LOGGED =
-      ".*\\.file\\.(OpenFiles|FileWriters|Mounts(\\$Mount)?)";
+      ".*\\.file\\.(OpenFiles|FileWriters|SharedFile|Mounts(\\$Mount)?)";
 
   /** Linked only after the server has created its LogManager, which JulLogging checks first. */
   private static final String SPEAKS_TO_THE_LOG_MANAGER_OF_THE_SERVER =

@@ -3,11 +3,13 @@ package dev.usagetelemetry.file;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a regular file that a setting names, up to a maximum size. Anything else is an {@link
@@ -22,6 +24,11 @@ public final class NamedFile {
 
   public static final String NO_LOCALE =
       "has characters in its path that the locale of this process lacks; set LANG=C.UTF-8";
+
+  /** Opens the file, for a caller that cannot use {@code java.io}. */
+  interface Opener {
+    InputStream open() throws IOException;
+  }
 
   private NamedFile() {}
 
@@ -43,7 +50,12 @@ public final class NamedFile {
    * @throws UnusableFile also if the file is not valid text
    */
   public static String text(File file, int maxBytes) throws UnusableFile {
-    ByteBuffer bytes = ByteBuffer.wrap(bytes(file, maxBytes));
+    return text(file, maxBytes, null);
+  }
+
+  /** Reads like {@link #text(File, int)}, but with this opener unless it is null. */
+  static String text(File file, int maxBytes, @Nullable Opener opener) throws UnusableFile {
+    ByteBuffer bytes = ByteBuffer.wrap(bytes(file, maxBytes, opener));
     try {
       boolean isUtf16 =
           bytes.remaining() > 1
@@ -62,6 +74,11 @@ public final class NamedFile {
   }
 
   public static byte[] bytes(File file, int maxBytes) throws UnusableFile {
+    return bytes(file, maxBytes, null);
+  }
+
+  private static byte[] bytes(File file, int maxBytes, @Nullable Opener opener)
+      throws UnusableFile {
     long length = usableLength(file);
     if (length > maxBytes) {
       throw new UnusableFile("is larger than ".concat(size(maxBytes)));
@@ -71,7 +88,7 @@ public final class NamedFile {
       // forever.
       return new byte[0];
     }
-    try (FileInputStream in = new FileInputStream(file)) {
+    try (var in = opener == null ? new FileInputStream(file) : opener.open()) {
       byte[] bytes = in.readNBytes((int) length);
       if (bytes.length < length || in.read() >= 0) {
         throw new UnusableFile("changed while it was read");

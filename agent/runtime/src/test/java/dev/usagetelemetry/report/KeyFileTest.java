@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -70,7 +71,8 @@ class KeyFileTest {
     assertThat(folder.resolve(NAME)).content().isEqualTo(released().replace(KEY, made.text()));
   }
 
-  @Test
+  /** Repeated, since the servers overlap badly in only some of the runs. */
+  @RepeatedTest(20)
   void servers_that_start_together_get_one_key() throws Exception {
     var servers = 8;
     var together = new CyclicBarrier(servers);
