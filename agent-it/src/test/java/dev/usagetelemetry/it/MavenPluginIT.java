@@ -3,10 +3,12 @@ package dev.usagetelemetry.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.document.Terminal;
 import dev.usagetelemetry.it.host.VendorsProject;
+import dev.usagetelemetry.it.process.Jdk;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -123,6 +125,24 @@ class MavenPluginIT {
 
       assertThat(terminal.run(PACKAGE)).contains("0 findings");
     }
+  }
+
+  @Test
+  void it_works_with_the_oldest_maven_and_jdk_that_the_manual_names() throws Exception {
+    var maven =
+        Artifacts.distribution("org.apache.maven", "apache-maven", "3.8.1", "tar.gz", "bin");
+    var project = new VendorsProject(Files.createDirectory(directory.resolve("job server")));
+    project.writePlatform();
+    project.serverHas("count");
+    project.profileReads("count");
+    writePom(project, "1.0", "");
+    var build =
+        "JAVA_HOME='%s' '%s/bin/'%s --show-version".formatted(Jdk.required(17), maven, PACKAGE);
+    try (var terminal = new Terminal(directory, Optional.empty()).withOwnMavenRepository()) {
+      assertThat(terminal.run(installation() + INSTALL_PLATFORM + "\n" + build))
+          .contains("Apache Maven 3.8.1", "Java version: 17", "0 findings");
+    }
+    assertThat(project.folder().resolve("target/usage-telemetry/telemetry.jar")).isNotEmptyFile();
   }
 
   /** Installs the two jars by hand, as scripts do that were written for 1.2.0. */

@@ -20,7 +20,7 @@ public record VendorsProject(Path folder) {
             classes.resolve("Platform.java"),
             "package api; public class Platform { public int workers; }");
     var jar = folder.resolve("platform.jar");
-    run("javac", "-d", classes.toString(), source.toString());
+    run("javac", "--release", "17", "-d", classes.toString(), source.toString());
     run("jar", "--create", "--file", jar.toString(), "-C", classes.toString(), "api");
   }
 
