@@ -311,6 +311,8 @@
                   <target>
                     <!-- Options begin with two dashes, which AsciiDoc turns into one long dash. -->
                     <replace dir="${project.build.directory}/manual" token=" -- " value=" \-- "/>
+                    <!-- AsciiDoc takes square brackets before an underscore for the name of a style. -->
+                    <replace dir="${project.build.directory}/manual" token="[@VERSION]_" value="{startsb}@VERSION{endsb}_"/>
                     <copy todir="${project.build.directory}/sources">
                       <fileset dir="runtime/src/main/java"/>
                       <fileset dir="runtime/target/classes" excludes="**/*.class"/>
