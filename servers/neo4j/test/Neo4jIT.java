@@ -3,6 +3,9 @@ package dev.usagetelemetry.it.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.it.artifact.Run;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -59,6 +62,30 @@ class Neo4jIT extends ServerTrial<Neo4j> {
   @MethodSource("runs")
   void with_its_own_telemetry_on_it_sends(Run run) throws Exception {
     Offline.assertSends(server(run, directory).with(REPORTING), SWITCH);
+  }
+
+  @Test
+  void its_id_survives_a_restart_even_if_the_random_store_id_looks_name_based() throws Exception {
+    var server = server(newest(), directory);
+    try (var first = RunningServer.start(server)) {
+      first.process().terminate();
+    }
+    // The first two records of this file are the halves of the store id, each after the flag "in
+    // use". These make the UUID 33333333-3333-3333-9999-999999999999, whose version is 3.
+    Files.write(
+        directory.resolve("PLANTED-data/databases/system/neostore"),
+        HexFormat.of().parseHex("01" + "33".repeat(8) + "01" + "99".repeat(8)),
+        StandardOpenOption.WRITE);
+
+    assertThat(nodeIdOfAStart(server)).isEqualTo(nodeIdOfAStart(server));
+  }
+
+  private static String nodeIdOfAStart(Neo4j server) throws Exception {
+    try (var node = RunningServer.start(server)) {
+      var id = node.awaitNext("{cluster: {nodeId: '<uuid>'}}").at("/cluster/nodeId").asString();
+      node.process().terminate();
+      return id;
+    }
   }
 
   @Test
