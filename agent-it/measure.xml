@@ -29,7 +29,10 @@
         <path refid="maven.test.classpath"/>
       </path>
       <mkdir dir="@{classes}"/>
-      <javac srcdir="src/jmh/java" includes="**/@{benchmark}.java" destdir="@{classes}" classpathref="jmh" release="17" includeantruntime="false"/>
+      <javac srcdir="src/jmh/java" includes="**/@{benchmark}.java" destdir="@{classes}" classpathref="jmh" release="17" includeantruntime="false">
+        <!-- JMH generates its classes with an annotation processor, which javac runs only on request. -->
+        <compilerarg value="-proc:full"/>
+      </javac>
       <java classname="dev.usagetelemetry.it.jmh.@{benchmark}" classpathref="jmh" fork="true" failonerror="true">
         <syspropertyset>
           <propertyref prefix="it."/>
