@@ -61,13 +61,11 @@ class TomcatIT extends ServerTrial<Tomcat> {
   void use(RunningServer<Tomcat> node) throws Exception {
     var server = node.server();
     assertThat(node.lastMessage().at("/version").asString()).startsWith(server.version());
-    new HttpUser(server.url()).send("GET", "/PLANTED-one/session.jsp");
     server.deploy("PLANTED-two", WebArchive.running().with("META-INF/context.xml", SOURCE));
-    node.awaitNext(
-        """
-        {webApplications: {runningCount: 2, sessionCount: 1}, dataSources: {count: 3},
-         connections: {count: 1}}
-        """);
+    node.awaitNext("{webApplications: {runningCount: 2}, dataSources: {count: 3}}");
+    // Tomcat closes an idle connection after 20 seconds, and a deployment can take longer.
+    new HttpUser(server.url()).send("GET", "/PLANTED-one/session.jsp");
+    node.awaitNext("{webApplications: {sessionCount: 1}, connections: {count: 1}}");
 
     server.deploy("PLANTED-failing", WebArchive.failing());
     node.awaitNext("{webApplications: {count: 3, runningCount: 2}}");
