@@ -59,6 +59,20 @@ public final class JobMq {
     return schema;
   }
 
+  /** Its schema with the deprecations, for a profile that has {@code pseudonymKey.storedIn}. */
+  public static JsonNode withStoredKeys() {
+    var schema = withDeprecations();
+    schema.withObject("/$defs/ids").put("const", "process");
+    schema.withObject("/$defs/key").put("const", "stored");
+    return schema;
+  }
+
+  /** Returns the product with another schema, which is written into the folder beside the data. */
+  public static JobMq in(Path folder, JsonNode schema) throws IOException {
+    var file = Files.writeString(folder.resolve("job-mq.json"), schema.toString());
+    return new JobMq(folder.resolve("data"), file);
+  }
+
   public Products products() {
     return products;
   }

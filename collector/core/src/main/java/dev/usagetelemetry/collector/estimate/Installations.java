@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.population.ActiveInstallations;
 import dev.usagetelemetry.collector.population.DaySpan;
+import dev.usagetelemetry.collector.population.FullestDay;
 import dev.usagetelemetry.collector.population.Messages;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -12,10 +13,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts installations in spans of days. Installations whose ids survive a restart are followed
- * across days. The others can only be estimated day by day.
+ * across days. The others can only be estimated day by day. With stored keys, a span counts as its
+ * {@link FullestDay}.
  */
 public final class Installations {
 
@@ -24,6 +27,9 @@ public final class Installations {
   private final NodesWithoutIds fewest;
   private final NodesWithoutIds most;
   private final boolean haveLastingIds;
+
+  /** Null unless the product has stored keys. */
+  private final @Nullable FullestDay fullestDay;
 
   /**
    * Reads the messages.
@@ -49,8 +55,11 @@ public final class Installations {
         joined.getValue().add(presence.seen(population), presence.starts(population));
       }
     }
-    var withIds = sum(data, day -> named(day, Population.IN_USE));
-    var without = sum(data, day -> most.on(day.from(), Population.IN_USE));
+    this.fullestDay = messages.fullestDay().orElse(null);
+    // A stored key comes with some release, so the days before that release do not matter.
+    var days = fullestDay == null ? data : data.last(Messages.ACTIVE_DAYS);
+    var withIds = sum(days, day -> named(day, Population.IN_USE));
+    var without = sum(days, day -> most.on(day.from(), Population.IN_USE));
     this.haveLastingIds = without == 0 || withIds > without;
   }
 
@@ -65,23 +74,42 @@ public final class Installations {
   /**
    * Returns the number of installations in a span. If {@code population} includes short-lived ones,
    * only their busiest day counts. But if most installations lack ids that survive a restart, the
-   * upper bound for several days always counts every start.
+   * upper bound for several days always counts every start, or with stored keys those of one day.
    *
    * @param span a single day, or one of the constructor's spans
    */
   public Estimate in(DaySpan span, Population population) {
-    if (haveLastingIds) {
-      return Estimate.of(byIds(span, population, fewest), byIds(span, population, most));
-    }
     if (span.days() == 1) {
       return Estimate.of(on(span, population, fewest), on(span, population, most));
     }
-    var busiest =
-        span.eachDay().stream()
-            .mapToDouble(day -> named(day, population) + fewest.atLeastOn(day.from()))
-            .max()
-            .orElse(0);
-    return Estimate.of(busiest, named(span, Population.EVERYBODY) + most.atMostIn(span));
+    if (haveLastingIds) {
+      return fullestDay == null
+          ? Estimate.of(byIds(span, population, fewest), byIds(span, population, most))
+          : Estimate.of(
+              fullestDay.of(span, day -> on(day, population, fewest)),
+              fullestDay.of(span, day -> on(day, population, most)));
+    }
+    ToDoubleFunction<DaySpan> atLeast =
+        day -> named(day, population) + fewest.atLeastOn(day.from());
+    return fullestDay == null
+        ? Estimate.of(
+            span.eachDay().stream().mapToDouble(atLeast).max().orElse(0),
+            named(span, Population.EVERYBODY) + most.atMostIn(span))
+        : Estimate.of(fullestDay.of(span, atLeast), fullestDay.of(span));
+  }
+
+  /** Returns whether {@link #in} counts the most installations at a time, and not all of a span. */
+  public boolean areAtATime() {
+    return fullestDay != null;
+  }
+
+  /**
+   * Returns how many lasting installations a span has seen, if each new id is a new installation.
+   *
+   * @param span one of the constructor's spans
+   */
+  public long seenIn(DaySpan span) {
+    return Math.round(byIds(span, Population.IN_USE, fewest));
   }
 
   /**
@@ -145,6 +173,9 @@ public final class Installations {
   private double named(DaySpan span, Population population) {
     // With only one stored day, no installation can have been seen twice, so none is left out as
     // short-lived.
-    return requireNonNull(named.get(data.days() == 1 ? Population.EVERYBODY : population)).in(span);
+    var counted = data.days() == 1 ? Population.EVERYBODY : population;
+    return fullestDay != null && span.days() == 1
+        ? fullestDay.linkedOn(span, counted == Population.EVERYBODY)
+        : requireNonNull(named.get(counted)).in(span);
   }
 }

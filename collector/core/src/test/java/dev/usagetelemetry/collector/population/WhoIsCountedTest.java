@@ -67,6 +67,22 @@ class WhoIsCountedTest {
   }
 
   @Test
+  void a_newcomer_that_has_reported_again_today_is_lasting_in_the_headline_and_in_the_line()
+      throws Exception {
+    product.store(LAST.minusDays(1), List.of(server(1, DAYS, "1.0")));
+    product.store(LAST, List.of(server(1, DAYS, "1.0"), server(2, HOUR, "1.0")));
+    var before = figures(1, false);
+    product.store(JobMq.TODAY, List.of(server(2, HOUR, "1.0")));
+
+    assertThat(Stream.of(before, figures(1, false)))
+        .map(each ->
+            headlines(each)
+                + " "
+                + each.chart("installations").orElseThrow().rows().get(1).figure(1))
+        .containsExactly("[installations 1, tests 1] 1", "[installations 2] 2");
+  }
+
+  @Test
   void nobody_is_a_test_after_a_single_day() throws Exception {
     product.store(LAST, lastDay());
 

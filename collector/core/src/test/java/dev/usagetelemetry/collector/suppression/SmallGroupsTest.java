@@ -6,7 +6,9 @@ import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.KnownComponents;
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Advisories;
+import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.page.Publication;
 import dev.usagetelemetry.collector.query.Query;
 import java.nio.file.Files;
@@ -18,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,6 +79,42 @@ class SmallGroupsTest {
   @MethodSource("seeds")
   void nor_with_many_more_seeds(int seed) throws Exception {
     no_figure_stands_for_a_small_group(seed);
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void seven_containers_that_get_new_ids_do_not_put_a_product_on_the_page(boolean storesKeys)
+      throws Exception {
+    var product = JobMq.in(folder, storesKeys ? JobMq.withStoredKeys() : JobMq.withDeprecations());
+    storeSevenContainersBeside(0, product);
+
+    assertThat(product.figures(Policies.of(new Threshold(20)), JobMq.TODAY).products()).isEmpty();
+  }
+
+  @Test
+  void seven_containers_with_stored_keys_fill_no_bar_beside_other_servers() throws Exception {
+    var product = JobMq.in(folder, JobMq.withStoredKeys());
+    storeSevenContainersBeside(100, product);
+
+    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
+
+    assertThat(figures.products().get(0).headlines().get(0).number()).hasToString("107");
+    assertThat(FigureMetrics.text(figures) + Page.html(figures)).doesNotContain("7.77.7");
+  }
+
+  /** Stores five days. The containers run the version 7.77.7, and are new every second day. */
+  private static void storeSevenContainersBeside(int servers, JobMq product) throws Exception {
+    var message = "{'version':'%s','uptime':'%s01:00:00','cluster':{'nodeId':'%s'}}";
+    for (var ago = 5; ago > 0; ago--) {
+      var messages = new ArrayList<String>();
+      for (var at = 0; at < 7 + servers; at++) {
+        var id = new UUID(0x8000, Long.MIN_VALUE + at + (at < 7 ? (ago + 1) / 2 * 1000 : 0));
+        var days = at >= 7 ? 40 - ago + "." : ago % 2 == 1 ? "1." : "";
+        messages.add(message.formatted(at < 7 ? "7.77.7" : "1.0.0", days, id).replace('\'', '"'));
+      }
+      product.store(JobMq.TODAY.minusDays(ago), messages);
+    }
   }
 
   static IntStream seeds() {

@@ -5,8 +5,8 @@ import dev.usagetelemetry.collector.suppression.Threshold;
 import java.util.Optional;
 
 /**
- * Describes short-lived installations that had a risk but are in no total. A week's total includes
- * only as many short-lived installations as its busiest day had.
+ * Describes installations that had a risk but are in no total. A week's total includes only as many
+ * short-lived installations as its busiest day had, and no server whose stored key was replaced.
  *
  * @param number their number as text: "3", "about 40" or "fewer than 20"
  * @param noun the words after the number
@@ -14,14 +14,19 @@ import java.util.Optional;
 public record Uncounted(String number, String noun) {
 
   /**
-   * Describes a group of short-lived installations that no total includes, or returns nothing if
-   * the group is empty.
+   * Describes a group of installations that no total includes, or returns nothing if the group is
+   * empty.
    */
-  public static Optional<Uncounted> of(Headcount group, Threshold threshold) {
+  public static Optional<Uncounted> of(
+      Headcount group, Threshold threshold, boolean mayBeReplaced) {
     var count = threshold.rounded(group);
     var number =
         count == null ? threshold.fewerThan() : (threshold.hidesNothing() ? "" : "about ") + count;
-    var noun = "other short-lived installation" + (count != null && count.isOne() ? "" : "s");
+    var noun =
+        (mayBeReplaced
+                ? "other short-lived or replaced installation"
+                : "other short-lived installation")
+            + (count != null && count.isOne() ? "" : "s");
     return Optional.of(new Uncounted(number, noun)).filter(any -> group.count() > 0);
   }
 

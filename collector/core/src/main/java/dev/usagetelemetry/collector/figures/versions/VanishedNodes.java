@@ -20,7 +20,8 @@ import java.util.TreeMap;
  * Finds releases after which unusually many nodes stop reporting. A log-rank test compares each
  * day's nodes on a version with all others, so that neither an outage nor a wave of upgrades counts
  * against a release. A node is weighted by its share of an installation, because a cluster's nodes
- * leave together.
+ * leave together. Only a node whose id is known to last counts against a version, because another
+ * may just have been replaced.
  */
 public final class VanishedNodes {
 
@@ -43,12 +44,12 @@ public final class VanishedNodes {
 
   private static final String SQL =
       """
-      SELECT day, version, count(*), sum(_share),
+      SELECT day, version, _id_lasts, count(*), sum(_share),
         count(*) FILTER (day = _last_day), 0, sum(_share) FILTER (day = _last_day)
       FROM %3$s
       WHERE _linked AND version IS NOT NULL AND day <= DATE %1$s - %2$d
         AND (day >= _first_day + %2$d OR NOT _began)
-      GROUP BY 1, 2
+      GROUP BY 1, 2, 3
       """;
 
   /**
@@ -66,7 +67,7 @@ public final class VanishedNodes {
     }
   }
 
-  private record Running(LocalDate day, String version, Nodes nodes) {}
+  private record Running(LocalDate day, String version, boolean idLasts, Nodes nodes) {}
 
   private VanishedNodes() {}
 
@@ -79,9 +80,11 @@ public final class VanishedNodes {
       var sql = SQL.formatted(DuckDb.quoteLiteral(ids.to()), DAYS_UNTIL_GONE, messages);
       for (var row : Records.of(Running.class, messages.derive(sql))) {
         everybody.merge(row.day(), row.nodes(), Nodes::plus);
-        byVersion
-            .computeIfAbsent(versions.nameOf(row.version()), none -> new HashMap<>())
-            .merge(row.day(), row.nodes(), Nodes::plus);
+        if (row.idLasts()) {
+          byVersion
+              .computeIfAbsent(versions.nameOf(row.version()), none -> new HashMap<>())
+              .merge(row.day(), row.nodes(), Nodes::plus);
+        }
       }
     }
     byVersion.remove(Grouping.OTHER);

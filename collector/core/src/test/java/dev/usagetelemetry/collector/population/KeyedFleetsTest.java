@@ -1,0 +1,200 @@
+package dev.usagetelemetry.collector.population;
+
+import static dev.usagetelemetry.collector.population.KeyedFleet.DAYS;
+import static dev.usagetelemetry.collector.population.KeyedFleet.FIRST_DAY;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.usagetelemetry.collector.JobMq;
+import dev.usagetelemetry.collector.Policies;
+import dev.usagetelemetry.collector.alert.Rule;
+import dev.usagetelemetry.collector.figures.Detail;
+import dev.usagetelemetry.collector.figures.Figures.ProductFigures;
+import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature.Window;
+import dev.usagetelemetry.collector.population.KeyedFleet.Habit;
+import dev.usagetelemetry.collector.store.Archive;
+import dev.usagetelemetry.collector.suppression.Figure;
+import dev.usagetelemetry.collector.suppression.Threshold;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.Period;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Holds the figures of fleets with stored keys against their true size, across a change of ids. */
+@Tag("full")
+class KeyedFleetsTest {
+
+  private static final int CHANGE_OF_IDS = 45;
+
+  /** The last days for which the figures are made. */
+  private static final List<Integer> LAST_DAYS = List.of(20, 23, 26, 32, 45, 48, 56, 72);
+
+  private static final Set<Habit> KEEP_THEIR_FOLDER =
+      EnumSet.range(Habit.ALWAYS_ON, Habit.ON_HALF_OF_THE_DAYS);
+
+  private static final Set<Habit> LAST_THREE_DAYS =
+      Set.of(
+          Habit.NEW_CONTAINER_EVERY_THIRD_NIGHT, Habit.NEW_CONTAINER_EVERY_THIRD_DAY_AT_ANY_HOUR);
+
+  @TempDir Path folder;
+
+  private JobMq product;
+  private FiguresMaker maker;
+
+  @ParameterizedTest
+  @EnumSource
+  void a_fleet_has_its_true_size_and_raises_no_alert(Habit habit) throws Exception {
+    var fleet = stored(new KeyedFleet(List.of(habit), 200), DAYS);
+    for (var last : LAST_DAYS) {
+      var figures = figuresUntil(last);
+
+      hasItsSize(fleet, figures, last, LAST_THREE_DAYS.contains(habit) ? 25 : 10);
+      if (KEEP_THEIR_FOLDER.contains(habit)) {
+        countsEachServer(fleet, figures, last);
+      }
+    }
+  }
+
+  @Test
+  void so_has_a_mix_of_all_fleets_until_it_loses_a_third_of_its_servers() throws Exception {
+    var fleet = stored(new KeyedFleet(List.of(Habit.values()), 60), DAYS - 1);
+    for (var last : LAST_DAYS) {
+      hasItsSize(fleet, figuresUntil(last), last, 10);
+    }
+
+    assertThat(alertsUntil(DAYS - 1)).singleElement().asString().endsWith("a week before");
+  }
+
+  private void hasItsSize(KeyedFleet fleet, ProductFigures figures, int last, int percent)
+      throws Exception {
+    var size = fleet.installations();
+    var tolerance = withinPercentage(percent);
+    assertThat(headline(figures)).as("headline of day %s", last).isCloseTo(size, tolerance);
+    for (var chart : List.of("installations.weeks", "installations.months")) {
+      for (var row : rows(figures, chart)) {
+        for (var column : List.of(1, 2)) {
+          assertThat(number(row.figure(column)))
+              .as("%s of day %s: %s", chart, last, row.texts())
+              .isCloseTo(size, tolerance);
+        }
+      }
+    }
+    var old = rows(figures, "version").stream().filter(row -> row.name().equals(KeyedFleet.OLD));
+    assertThat(old.mapToDouble(row -> number(row.figure(2))).sum())
+        .as("the old release on day %s", last)
+        .isCloseTo(fleet.percentOnTheOldRelease(last), within(3.0));
+    var setting =
+        figures.deprecations().stream()
+            .filter(each -> each.feature().equals("configuration.webSocketTls"))
+            .findFirst()
+            .orElseThrow();
+    var areNodes = setting.among().equals("nodes");
+    assertThat(number(setting.lately().reporting()))
+        .as("those who report the setting on day %s", last)
+        .isEqualTo(
+            areNodes
+                ? rows(figures, "version").stream().mapToDouble(row -> number(row.figure(1))).sum()
+                : headline(figures));
+    var periods = setting.periods().stream().map(Window::use);
+    for (var use : Stream.concat(setting.weeks().stream(), periods).toList()) {
+      assertThat(number(use.reporting()))
+          .as("the total from %s to %s on day %s", use.since(), use.until(), last)
+          .isCloseTo(areNodes ? fleet.nodes(numberOf(use.until())) : size, tolerance);
+      assertThat(number(use.percent()))
+          .as("users from %s to %s on day %s", use.since(), use.until(), last)
+          .isCloseTo(KeyedFleet.PERCENT_WITH_THE_SETTING, within(3.0));
+    }
+    assertThat(figures.changes())
+        .as("news of day %s", last)
+        .allMatch(each -> each.startsWith("Version"));
+    assertThat(alertsUntil(last)).as("alerts of day %s", last).isEmpty();
+  }
+
+  private void countsEachServer(KeyedFleet fleet, ProductFigures figures, int last) {
+    if (last < CHANGE_OF_IDS || last >= CHANGE_OF_IDS + 6) {
+      assertThat(headline(figures))
+          .as("headline of day %s", last)
+          .isEqualTo((double) fleet.reporting(last - 6, last));
+    }
+    for (var week : rows(figures, "installations.weeks")) {
+      var monday = numberOf(LocalDate.parse(week.name()));
+      if (monday / 7 != CHANGE_OF_IDS / 7) {
+        assertThat(number(week.figure(2)))
+            .as("week from %s on day %s", week.name(), last)
+            .isEqualTo((double) fleet.reporting(monday, monday + 6));
+      }
+    }
+  }
+
+  /** Stores all days of a fleet, which loses each third installation on the day {@code loss}. */
+  private KeyedFleet stored(KeyedFleet fleet, int loss) throws Exception {
+    var schema = JobMq.withStoredKeys();
+    schema.withObject("/properties/configuration/properties/clusterSize").put("type", "integer");
+    product = JobMq.in(folder, schema);
+    maker =
+        new FiguresMaker(
+            product.data(),
+            product.products(),
+            Policies.of(new Threshold(1)),
+            Set.of(Detail.CHANGES, Detail.DEPRECATIONS));
+    for (var day = 0; day < DAYS; day++) {
+      product.store(day(day), fleet.messages(day, day < loss ? all -> true : at -> at % 3 > 0));
+    }
+    new Archive(product.data(), product.products()).tidy(day(DAYS), Period.ofYears(1));
+    return fleet;
+  }
+
+  private ProductFigures figuresUntil(int last) throws Exception {
+    return maker.make(filesUntil(last), day(last + 1)).products().get(0);
+  }
+
+  private List<String> alertsUntil(int last) throws Exception {
+    return Rule.of("dip").met(maker.watch(filesUntil(last), day(last + 1)));
+  }
+
+  private Map<String, List<Path>> filesUntil(int last) {
+    var days =
+        FIRST_DAY.datesUntil(day(last + 1)).map(day -> product.data().packedDay("job-mq", day));
+    return Map.of("job-mq", days.filter(Files::exists).toList());
+  }
+
+  /** Returns the installations at the top of the page, with the short-lived ones. */
+  private static double headline(ProductFigures figures) {
+    return figures.headlines().stream()
+        .filter(each -> List.of("installations", "tests").contains(each.id()))
+        .mapToDouble(each -> number(each.number()))
+        .sum();
+  }
+
+  private static List<Row> rows(ProductFigures figures, String chart) {
+    return figures.chart(chart).map(each -> each.rows()).orElse(List.of());
+  }
+
+  private static double number(@Nullable Figure figure) {
+    return requireNonNull(figure).number().doubleValue();
+  }
+
+  private static int numberOf(LocalDate day) {
+    return (int) ChronoUnit.DAYS.between(FIRST_DAY, day);
+  }
+
+  private static LocalDate day(int number) {
+    return FIRST_DAY.plusDays(number);
+  }
+}
