@@ -35,6 +35,7 @@ public final class TableList {
         columns.add(new Table.Column(name, type(field), field.about()));
       }
     }
+    columns.addAll(NodeTables.sharedWith(product));
     var name = product.id().contains("-") ? '"' + product.id() + '"' : product.id();
     var text = new StringBuilder("With --min-group 1:\n\n");
     describe(
