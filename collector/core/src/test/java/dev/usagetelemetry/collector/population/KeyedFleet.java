@@ -95,8 +95,8 @@ final class KeyedFleet {
         var grown = at % 2 == 0 ? 20 + 10 * random.nextDouble() : 2 * DAYS;
         DoubleToIntFunction size = time -> time < grown ? 1 : 3;
         runs.add(new Run(at, longAgo, DAYS, key, size));
-        runs.add(new Run(at, grown, DAYS, key + 1, size));
-        runs.add(new Run(at, grown, DAYS, key + 2, size));
+        runs.add(new Run(at, grown, DAYS, random.nextLong(), size));
+        runs.add(new Run(at, grown, DAYS, random.nextLong(), size));
       }
       case EACH_OF_THREE_NODES_NEW_AFTER_TWO_MONTHS ->
           IntStream.range(0, 3)
@@ -176,7 +176,7 @@ final class KeyedFleet {
         .put("webSocketTls", run.installation() % 5 < 2);
     if (run.key() != null) {
       var period = FIRST_DAY.plusDays(day).toEpochDay() / 90;
-      var id = new UUID(period << 16 | 0x8000, Long.MIN_VALUE | run.key() & 0xffffffffffffL);
+      var id = new UUID((period << 16) + 0x8000, Long.MIN_VALUE + (run.key() >>> 16));
       message.withObject("/cluster").put("nodeId", id.toString());
     }
     return message.toString();
