@@ -60,9 +60,9 @@
     <tests.kept-variables/>
     <!-- Whether this build starts no agent, so that a policy of the machine does not matter. -->
     <tests.start-no-agent>${skipTests}</tests.start-no-agent>
-    <!-- The agent's tests attach to their own JVM, which a future JDK will refuse by default. The
-         collector's modules replace these options. -->
-    <tests.jvm-options>-XX:+EnableDynamicAgentLoading</tests.jvm-options>
+    <!-- The agent's tests attach to their own JVM, which a future JDK will refuse by default, and
+         need a package that the agent opens for itself. The collector's modules replace these options. -->
+    <tests.jvm-options>-XX:+EnableDynamicAgentLoading --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</tests.jvm-options>
     <!-- For JVMs that end within a minute. The optimizing compiler costs them more than it saves:
          the agent's unit tests took 90 s of processor time with it, and 54 without. Room for
          their classes from the start spares them several full collections. -->

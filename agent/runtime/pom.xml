@@ -207,6 +207,7 @@
                 <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/src/build/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/src/shared/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/stubs/java</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.children="append">
                 <!-- Without it, the first "a" + b of a JVM loads 30 classes, in premain of every tool. -->
@@ -216,6 +217,8 @@
               </compilerArgs>
               <excludes>
                 <exclude>dev/usagetelemetry/entry/**</exclude>
+                <!-- The compiler only reads the stubs. -->
+                <exclude>jdk/**</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -350,7 +353,7 @@
                 <param>dev.usagetelemetry.settings.*Test</param>
               </targetTests>
               <parseSurefireConfig>false</parseSurefireConfig>
-              <argLine>${quick-jvm}</argLine>
+              <argLine>${quick-jvm} ${tests.jvm-options}</argLine>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>
           </plugin>

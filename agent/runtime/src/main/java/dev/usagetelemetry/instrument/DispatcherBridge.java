@@ -64,7 +64,9 @@ public final class DispatcherBridge
   static DispatcherBridge open(
       String className, Instrumentation instrumentation, SignalReceiver receiver)
       throws ReflectiveOperationException, IOException {
-    Modules.open(instrumentation, Object.class);
+    // JvmClasses.isInitialized needs the second package.
+    Modules.openPackages(
+        instrumentation, Object.class.getModule(), "java.lang", "jdk.internal.misc");
     var inJavaLang = MethodHandles.privateLookupIn(Object.class, MethodHandles.lookup());
     var dispatcher =
         inJavaLang.defineClass(

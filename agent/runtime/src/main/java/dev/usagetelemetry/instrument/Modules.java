@@ -11,11 +11,16 @@ public final class Modules {
   private Modules() {}
 
   public static void open(Instrumentation instrumentation, Class<?> inPackage) {
+    openPackages(instrumentation, inPackage.getModule(), inPackage.getPackageName());
+  }
+
+  static void openPackages(Instrumentation instrumentation, Module module, String... packages) {
     // Map.of with one entry would load one more class at each server start.
     var closed = new HashMap<String, Set<Module>>(2);
-    closed.put(inPackage.getPackageName(), Set.of(Modules.class.getModule()));
-    instrumentation.redefineModule(
-        inPackage.getModule(), Set.of(), Map.of(), closed, Set.of(), Map.of());
+    for (var name : packages) {
+      closed.put(name, Set.of(Modules.class.getModule()));
+    }
+    instrumentation.redefineModule(module, Set.of(), Map.of(), closed, Set.of(), Map.of());
   }
 
   /**

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
 import java.security.ProtectionDomain;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,6 +48,8 @@ final class ImitatedModules implements ModuleSystem {
       List.of("java.", "javax.", "org.", "com.sun.management", "com.sun.net.httpserver");
 
   private final Map<String, Part> byPackage = new HashMap<>();
+  private volatile @Nullable Object unsafe;
+  private volatile @Nullable Method shouldBeInitialized;
 
   ImitatedModules() {
     for (var part : List.of(Part.LOGGING, Part.MANAGEMENT)) {
@@ -143,23 +146,46 @@ final class ImitatedModules implements ModuleSystem {
    * which would have to be a file.
    */
   @Override
-  @AsWritten
   public Class<?> define(MethodHandles.Lookup lookup, byte[] classFile)
       throws ReflectiveOperationException {
-    var unsafe = Class.forName("sun.misc.Unsafe");
-    var instance = unsafe.getDeclaredField("theUnsafe");
-    instance.setAccessible(true);
     var define =
-        unsafe.getMethod(
-            "defineClass",
-            String.class,
-            byte[].class,
-            int.class,
-            int.class,
-            ClassLoader.class,
-            ProtectionDomain.class);
+        unsafe()
+            .getClass()
+            .getMethod(
+                "defineClass",
+                String.class,
+                byte[].class,
+                int.class,
+                int.class,
+                ClassLoader.class,
+                ProtectionDomain.class);
     var loader = lookup.lookupClass().getClassLoader();
-    return (Class<?>)
-        define.invoke(instance.get(null), null, classFile, 0, classFile.length, loader, null);
+    return (Class<?>) define.invoke(unsafe(), null, classFile, 0, classFile.length, loader, null);
+  }
+
+  @Override
+  public boolean shouldBeInitialized(Class<?> type) {
+    try {
+      var method = shouldBeInitialized;
+      if (method == null) {
+        method = unsafe().getClass().getMethod("shouldBeInitialized", Class.class);
+        shouldBeInitialized = method;
+      }
+      return (boolean) method.invoke(unsafe(), type);
+    } catch (ReflectiveOperationException otherJdk) {
+      throw new LinkageError("shouldBeInitialized", otherJdk);
+    }
+  }
+
+  @AsWritten
+  private Object unsafe() throws ReflectiveOperationException {
+    var known = unsafe;
+    if (known == null) {
+      var instance = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+      instance.setAccessible(true);
+      known = instance.get(null);
+      unsafe = known;
+    }
+    return known;
   }
 }

@@ -12,13 +12,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Backports the module API with the rules of Java 17: reflection reaches the JDK's non-public
  * members only in packages that the agent has opened. Java 8 would allow everything, and Java 9 to
  * 15 would allow it and print a warning.
+ *
+ * <p>This class itself replaces the internal {@code Unsafe}, which saves each start a class.
  */
+@Backport(of = Unsafe.class, as = Object.class)
 public final class ModuleBackports {
 
   private static final ModuleSystem SYSTEM =
@@ -30,6 +34,14 @@ public final class ModuleBackports {
   public static final class Closed extends RuntimeException {}
 
   private ModuleBackports() {}
+
+  public static Object getUnsafe() {
+    return SYSTEM;
+  }
+
+  public static boolean shouldBeInitialized(Object unsafe, Class<?> type) {
+    return SYSTEM.shouldBeInitialized(type);
+  }
 
   private static boolean isOfTheJdk(Object module) {
     var name = SYSTEM.name(module);

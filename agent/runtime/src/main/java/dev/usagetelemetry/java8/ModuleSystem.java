@@ -32,4 +32,6 @@ interface ModuleSystem {
 
   Class<?> define(MethodHandles.Lookup lookup, byte[] classFile)
       throws ReflectiveOperationException;
+
+  boolean shouldBeInitialized(Class<?> type);
 }

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /** Delegates to the real module API, on Java 9 to 16. Java 8 never loads this class. */
@@ -65,5 +66,10 @@ final class RealModules implements ModuleSystem {
   public Class<?> define(MethodHandles.Lookup lookup, byte[] classFile)
       throws IllegalAccessException {
     return lookup.defineClass(classFile);
+  }
+
+  @Override
+  public boolean shouldBeInitialized(Class<?> type) {
+    return Unsafe.getUnsafe().shouldBeInitialized(type);
   }
 }

@@ -5,14 +5,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes through Log4j 1 or reload4j, for a server that uses them without SLF4J. */
 final class Log4j1Logging implements LogRoute {
-  private static final String LOADED_WHEN_USED = "org.apache.log4j.spi.DefaultRepositorySelector";
+  private static final String INITIALIZED_WHEN_USED =
+      "org.apache.log4j.spi.DefaultRepositorySelector";
 
   @Override
   public @Nullable LogCall line(ServerClasses classes, String text)
       throws ReflectiveOperationException {
     Class<?> api = classes.find("org.apache.log4j.Logger");
     // The first use reads the configuration and opens its files, which only the server may do.
-    if (api == null || !classes.hasSibling(api, LOADED_WHEN_USED) || isBridgeToLog4j2(api)) {
+    if (api == null || !classes.hasSibling(api, INITIALIZED_WHEN_USED) || isBridgeToLog4j2(api)) {
       return null;
     }
     Object logger = api.getMethod("getLogger", String.class).invoke(null, LOGGER);

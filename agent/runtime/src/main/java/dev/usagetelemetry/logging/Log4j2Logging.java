@@ -1,5 +1,6 @@
 package dev.usagetelemetry.logging;
 
+import dev.usagetelemetry.model.JvmClasses;
 import dev.usagetelemetry.reflect.Reflected;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,8 @@ final class Log4j2Logging implements LogRoute {
 
   private static final String LOG_MANAGER = "org.apache.logging.log4j.LogManager";
 
-  private static final String LOADED_WHEN_USED = "org.apache.logging.log4j.status.StatusLogger";
+  private static final String INITIALIZED_WHEN_USED =
+      "org.apache.logging.log4j.status.StatusLogger";
 
   @Override
   public @Nullable LogCall line(ServerClasses classes, String text)
@@ -22,7 +24,7 @@ final class Log4j2Logging implements LogRoute {
     Class<?> logManager = classes.find(LOG_MANAGER);
     // The first use of Log4j picks the implementation behind its API. The server must have done
     // that, and not the agent.
-    return logManager == null || !classes.hasSibling(logManager, LOADED_WHEN_USED)
+    return logManager == null || !classes.hasSibling(logManager, INITIALIZED_WHEN_USED)
         ? null
         : line(logManager, classes, text);
   }
@@ -33,7 +35,8 @@ final class Log4j2Logging implements LogRoute {
    */
   static @Nullable LogCall lineForBinding(Class<?> binding, ServerClasses classes, String text)
       throws ReflectiveOperationException {
-    return line(classes.sibling(binding, LOG_MANAGER), classes, text);
+    var logManager = classes.sibling(binding, LOG_MANAGER);
+    return JvmClasses.isInitialized(logManager) ? line(logManager, classes, text) : null;
   }
 
   private static @Nullable LogCall line(Class<?> logManager, ServerClasses classes, String text)

@@ -12,7 +12,7 @@ import javax.management.StandardMBean;
  */
 public final class MBeanRegistration {
 
-  /** The class that is loaded when the first MBean server of a JVM is created. */
+  /** The class that is initialized when the first MBean server of a JVM is created. */
   private static final String MBEAN_SERVER = "com.sun.jmx.mbeanserver.JmxMBeanServer";
 
   private final JvmClasses jvm;
@@ -47,14 +47,14 @@ public final class MBeanRegistration {
    * MBean server.
    */
   private boolean isThere() {
-    if (!ServerClasses.hasJdkClass(jvm.loaded(), "java.management", MBEAN_SERVER)) {
-      return false;
-    }
     try {
+      if (!ServerClasses.hasJdkClass(jvm.loaded(), "java.management", MBEAN_SERVER)) {
+        return false;
+      }
       jvm.open(ManagementFactory.class.getModule());
       var platform = ManagementFactory.class.getDeclaredField("platformMBeanServer");
       return platform.trySetAccessible() && platform.get(null) != null;
-    } catch (ReflectiveOperationException anotherJvm) {
+    } catch (ReflectiveOperationException | LinkageError anotherJvm) {
       return false;
     }
   }

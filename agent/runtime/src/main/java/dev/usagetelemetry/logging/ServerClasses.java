@@ -4,8 +4,8 @@ import dev.usagetelemetry.model.JvmClasses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds classes that the server has already loaded; never loads any. Using a class that is only on
- * the class path would start a logging framework that the server has not chosen.
+ * Finds classes that the server has already initialized. Using a class that is only on the class
+ * path, or only loaded, would start a logging framework that the server has not chosen.
  */
 public final class ServerClasses {
 
@@ -37,7 +37,8 @@ public final class ServerClasses {
   }
 
   @Nullable Class<?> find(String name) {
-    return jvm.find(loaded, name, loader);
+    var found = jvm.find(loaded, name, loader);
+    return found != null && JvmClasses.isInitialized(found) ? found : null;
   }
 
   boolean hasJdkClass(String module, String name) {
@@ -45,14 +46,14 @@ public final class ServerClasses {
   }
 
   /**
-   * Returns whether a class of a JDK module is among these classes. Checks the module before the
-   * name, since creating the names of all classes of a server took 5 ms.
+   * Returns whether a class of a JDK module is among these classes, and initialized. Checks the
+   * module before the name, since creating the names of all classes of a server took 5 ms.
    */
   static boolean hasJdkClass(Class<?>[] loaded, String module, String name) {
     var owner = ModuleLayer.boot().findModule(module).orElse(null);
     for (var candidate : loaded) {
       if (candidate.getModule() == owner && candidate.getName().equals(name)) {
-        return true;
+        return JvmClasses.isInitialized(candidate);
       }
     }
     return false;
@@ -82,12 +83,13 @@ public final class ServerClasses {
   }
 
   /**
-   * Returns whether the class loader of {@code known} has defined a class of this name. Some
-   * classes of a logging framework are loaded only at its first use, and so show that the server
-   * has used it.
+   * Returns whether the class loader of {@code known} has an initialized class of this name. Some
+   * classes of a logging framework are initialized only at its first use, and so show that the
+   * server has used it.
    */
   boolean hasSibling(Class<?> known, String name) {
-    return JvmClasses.definedBy(known.getClassLoader(), loaded, name) != null;
+    var sibling = JvmClasses.definedBy(known.getClassLoader(), loaded, name);
+    return sibling != null && JvmClasses.isInitialized(sibling);
   }
 
   /**

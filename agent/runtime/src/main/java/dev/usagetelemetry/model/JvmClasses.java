@@ -1,5 +1,6 @@
 package dev.usagetelemetry.model;
 
+import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /** The loaded classes of a JVM, as {@code Instrumentation} lists them. */
@@ -51,6 +52,19 @@ public interface JvmClasses {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns whether a class's static initializer has completed. If not, reflection would run it, or
+   * wait for it. Being loaded shows no use: an AOT cache loads all classes of its training run.
+   *
+   * <p>No public API has the answer. The call is direct, since a reflective one made each start on
+   * JDK 25 load six more classes. {@code DispatcherBridge} has opened the package.
+   *
+   * @throws LinkageError if this JDK does not answer
+   */
+  static boolean isInitialized(Class<?> type) {
+    return !Unsafe.getUnsafe().shouldBeInitialized(type);
   }
 
   /** Opens all packages of a module to the agent, for a library that is on the module path. */

@@ -19,6 +19,7 @@ public final class ReadingFailed extends RuntimeException {
   private @Nullable String step;
   private boolean isWithheld;
   private boolean hasEnded;
+  private boolean isUninitialized;
 
   /**
    * Creates the exception.
@@ -56,6 +57,10 @@ public final class ReadingFailed extends RuntimeException {
 
   public boolean hasEnded() {
     return hasEnded;
+  }
+
+  public boolean isUninitialized() {
+    return isUninitialized;
   }
 
   public boolean isWithheld() {
@@ -120,6 +125,17 @@ public final class ReadingFailed extends RuntimeException {
   public static void throwIfEnded(Class<?> type) {
     if (EndedLoaders.includes(type.getClassLoader())) {
       throw ended();
+    }
+  }
+
+  /**
+   * Withholds a static member whose use would run the initializer of the class that declares it.
+   */
+  static void throwIfUninitialized(Class<?> type) {
+    if (!Types.isInitialized(type)) {
+      var failed = withheld("needs a class that the server has not initialized");
+      failed.isUninitialized = true;
+      throw failed;
     }
   }
 

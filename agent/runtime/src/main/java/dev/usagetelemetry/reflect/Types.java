@@ -1,11 +1,12 @@
 package dev.usagetelemetry.reflect;
 
+import dev.usagetelemetry.model.JvmClasses;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the type of an object by name, without loading a class. */
+/** Checks the type of an object by name, without loading or initializing a class. */
 public final class Types {
 
   private Types() {}
@@ -29,6 +30,19 @@ public final class Types {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether the server has initialized a class.
+   *
+   * @throws ReadingFailed if the JDK does not answer
+   */
+  static boolean isInitialized(Class<?> type) {
+    try {
+      return JvmClasses.isInitialized(type);
+    } catch (LinkageError otherJdk) {
+      throw ReadingFailed.withheld("needs a JDK that tells whether a class is initialized");
+    }
   }
 
   public static Set<Class<?>> of(Class<?> start) {
