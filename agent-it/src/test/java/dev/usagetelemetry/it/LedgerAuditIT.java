@@ -3,6 +3,7 @@ package dev.usagetelemetry.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.usagetelemetry.it.host.EventStore;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class LedgerAuditIT {
 
-  private record Request(String day, String endpoint, String key, String body) {}
+  private record Request(String day, String endpoint, String key, String body, Headers headers) {}
 
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private volatile String today = "2026-03-01";
@@ -102,6 +103,25 @@ class LedgerAuditIT {
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(requests.stream().map(Request::body).toList())
         .noneMatch(text -> text.contains("environment"));
+  }
+
+  @Test
+  void the_page_names_the_header_fields_that_the_receiver_got_and_no_value() throws Exception {
+    status = 400;
+    var settings =
+        Files.writeString(directory.resolve("settings"), "headers=X-Customer=PLANTED-bank");
+    serve(",endpoint=" + url("vendor") + ",config=" + settings);
+    status = 204;
+    send("vendor").variable("USAGE_TELEMETRY_HEADERS", "X-Relay=PLANTED-key").succeed();
+
+    assertThat(requests.get(0).headers()).containsKey("X-Customer").doesNotContainKey("X-Relay");
+    assertThat(requests.get(1).headers()).containsKey("X-Relay").doesNotContainKey("X-Customer");
+    assertThat(page())
+        .contains("<dd>with the header field X-Customer</dd>")
+        .containsPattern("<dd>with the header fields? X-Relay");
+    for (var file : List.of("ledger", "ledger.attempts")) {
+      assertThat(directory.resolve(file)).content().doesNotContain("PLANTED");
+    }
   }
 
   @Test
@@ -190,9 +210,8 @@ class LedgerAuditIT {
     try (exchange) {
       var endpoint = url(exchange.getRequestURI().getPath().substring(1));
       var key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-      requests.add(
-          new Request(
-              today, endpoint, key, new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+      var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      requests.add(new Request(today, endpoint, key, body, exchange.getRequestHeaders()));
       mayAnswer.join();
       exchange.sendResponseHeaders(status, -1);
     }

@@ -14,6 +14,7 @@ import dev.usagetelemetry.it.process.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -126,7 +128,7 @@ class StoredKeyIT {
     assertThat(home).isEmptyDirectory();
 
     assertThat(showOneMessage(server("ledger=ledger")))
-        .contains("the file " + FILE + " now holds a random key")
+        .contains("the file " + FILE + " now holds a random key", "the value of property('home')")
         .doesNotContain("PLANTED-home", key());
     assertThat(showOneMessage(server("ledger=ledger"))).doesNotContain(FILE);
   }
@@ -156,7 +158,10 @@ class StoredKeyIT {
 
     tool.succeed("dictionary %s --to documents", profile);
     for (var document : List.of("TELEMETRY.md", "what-we-collect.html")) {
-      assertThat(directory.resolve("documents").resolve(document)).content().contains(FILE);
+      assertThat(directory.resolve("documents").resolve(document))
+          .content()
+          .containsSubsequence(
+              "What is written to disk", FILE, "property('home')", "An opt-out prevents");
     }
   }
 
@@ -221,6 +226,37 @@ class StoredKeyIT {
       assertThat(process.console()).containsOnlyOnce(FILE + " holds no key");
       assertThat(receiver.bodies()).allMatch(message -> message.contains("-8efe-befe-"));
     }
+  }
+
+  @Test
+  void without_hard_links_the_file_is_still_made() throws Exception {
+    var server = server("ledger=ledger");
+    var trace = directory.resolve("strace.txt");
+    server.under(
+        "strace",
+        "-f",
+        "--seccomp-bpf",
+        "-qq",
+        "-o",
+        "" + trace,
+        "-e",
+        "trace=?link,linkat",
+        "-e",
+        "inject=?link,linkat:error=EOPNOTSUPP");
+
+    assertThat(showOneMessage(server)).contains(FILE + " now holds a random key");
+    assertThat(trace).content().contains("EOPNOTSUPP");
+    assertThat(home.toFile().list()).containsExactly(FILE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"002, rw-r-----", "027, rw-r-----", "077, rw-------"})
+  void a_new_file_follows_the_umask(String umask, String mode) throws Exception {
+    var script = "umask " + umask + "; exec \"$@\"";
+    showOneMessage(server("ledger=ledger").under("sh", "-c", script, "sh"));
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(FILE))))
+        .isEqualTo(mode);
   }
 
   private String key() throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * One line of the ledger file: a message, its outcome, or both. A message that is sent gets a line
@@ -48,6 +49,7 @@ public record Entry(
    * @param fields the name (a hash) of the message's set of fields
    * @param endpoint where the message may be sent; empty if it may not
    * @param service the service label that goes with the message; empty for none
+   * @param headers the names of the configured header fields that go with the message
    * @param allowedEndpoints the only URLs to which a policy lets the message go, also from another
    *     machine; empty for any
    * @param optOuts the names of the opt-out variables, first the one that operators are told to
@@ -58,9 +60,11 @@ public record Entry(
       String fields,
       String endpoint,
       String service,
+      List<String> headers,
       List<String> allowedEndpoints,
       List<String> optOuts) {
     public Evidence {
+      headers = List.copyOf(headers);
       allowedEndpoints = List.copyOf(allowedEndpoints);
       optOuts = List.copyOf(optOuts);
     }
@@ -107,23 +111,24 @@ public record Entry(
         json.writeStringProperty("fields", evidence.fields());
         json.writeStringProperty("endpoint", evidence.endpoint());
         json.writeStringProperty("service", evidence.service());
+        writeList(json, "headers", evidence.headers());
         if (!evidence.allowedEndpoints().isEmpty()) {
-          json.writeArrayPropertyStart("allowedEndpoints");
-          evidence.allowedEndpoints().forEach(json::writeString);
-          json.writeEndArray();
+          writeList(json, "allowedEndpoints", evidence.allowedEndpoints());
         }
-        json.writeArrayPropertyStart("optOuts");
-        evidence.optOuts().forEach(json::writeString);
-        json.writeEndArray();
+        writeList(json, "optOuts", evidence.optOuts());
       }
       if (!notices.isEmpty()) {
-        json.writeArrayPropertyStart("notices");
-        notices.forEach(json::writeString);
-        json.writeEndArray();
+        writeList(json, "notices", notices);
       }
       json.writeStringProperty("before", before);
       json.writeEndObject();
     });
+  }
+
+  private static void writeList(JsonGenerator json, String name, List<String> texts) {
+    json.writeArrayPropertyStart(name);
+    texts.forEach(json::writeString);
+    json.writeEndArray();
   }
 
   static String quoted(String value) {

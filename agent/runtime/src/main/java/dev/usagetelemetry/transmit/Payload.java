@@ -77,10 +77,6 @@ public record Payload(
       throw new IllegalArgumentException("not the id of a profile");
     }
     var format = consent.policyFormat().orElse(settings.format());
-    var headers =
-        consent.hasPolicyEndpoint()
-            ? settings.policy().map(Policy::headers).orElse(List.of())
-            : settings.headers();
     var json =
         switch (format) {
           case JSON -> MessageJson.compact(message);
@@ -89,7 +85,14 @@ public record Payload(
           case CLOUDEVENTS ->
               MessageJson.written(out -> writeCloudEvent(profile, key, message, out));
         };
-    return new Payload(format, profile, json, headers, key, false, null);
+    return new Payload(format, profile, json, headersFor(settings, consent), key, false, null);
+  }
+
+  /** Returns the configured header fields that go to this consent's endpoint. */
+  public static List<HeaderField> headersFor(Settings settings, Consent.Granted consent) {
+    return consent.hasPolicyEndpoint()
+        ? settings.policy().map(Policy::headers).orElse(List.of())
+        : settings.headers();
   }
 
   /** Returns a copy that marks a ledger's message as one of the server with this random number. */

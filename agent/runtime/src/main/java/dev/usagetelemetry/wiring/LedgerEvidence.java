@@ -5,10 +5,12 @@ import dev.usagetelemetry.ledger.Entry;
 import dev.usagetelemetry.ledger.Ledger;
 import dev.usagetelemetry.ledger.LedgerRecorder;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.model.ProfileHeader;
 import dev.usagetelemetry.model.ServiceLabel;
 import dev.usagetelemetry.schedule.CycleListener;
 import dev.usagetelemetry.settings.Settings;
+import dev.usagetelemetry.transmit.Payload;
 import java.io.File;
 import java.time.Clock;
 import java.util.Collection;
@@ -46,6 +48,9 @@ final class LedgerEvidence {
         fields,
         granted == null ? "" : granted.endpoint().toString(),
         isLabeled ? settings.service().map(ServiceLabel::text).orElse("") : "",
+        granted == null
+            ? List.of()
+            : Payload.headersFor(settings, granted).stream().map(HeaderField::name).toList(),
         consent.limits().endpoints().stream().map(Endpoint::toString).sorted().toList(),
         List.copyOf(optOuts));
   }

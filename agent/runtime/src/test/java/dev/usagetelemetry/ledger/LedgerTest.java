@@ -489,6 +489,7 @@ class LedgerTest {
         "",
         "",
         List.of(),
+        List.of(),
         List.of("KAFKA_TELEMETRY_OPTOUT"));
   }
 

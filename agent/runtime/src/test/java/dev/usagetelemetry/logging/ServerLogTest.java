@@ -19,6 +19,8 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @SuppressWarnings("ReferenceEquality") // Asks whether an object is the very same.
 class ServerLogTest {
@@ -102,6 +104,30 @@ class ServerLogTest {
       assertThat(log4j.log(new Log4j2Logging()).write(TEXT)).isEqualTo(Reach.NOBODY);
       assertThat(contexts(log4j)).isEmpty();
       assertThat(log4j.file()).doesNotExist();
+    }
+  }
+
+  /** An AOT cache loads what its training run has used, also the classes that show a first use. */
+  @ParameterizedTest
+  @CsvSource({
+    "slf4j-alone, org.slf4j.LoggerFactory, org.slf4j.Logger",
+    "reload4j, org.apache.log4j.Logger, org.apache.log4j.spi.DefaultRepositorySelector",
+    "log4j2, org.apache.logging.log4j.LogManager, org.apache.logging.log4j.status.StatusLogger",
+    "jboss, org.jboss.logging.Logger, org.jboss.logging.LoggerProviders"
+  })
+  void does_not_wake_a_framework_whose_classes_are_only_loaded(String name, String api, String used)
+      throws Exception {
+    try (var framework = new LoggingFramework(name, folder)) {
+      Class.forName(api, false, framework.loader());
+      Class.forName(used, false, framework.loader());
+      var before = LoggingFramework.LOADED.initiatedBy(framework.loader());
+
+      var log =
+          framework.log(
+              new Slf4jLogging(""), new Log4j1Logging(), new Log4j2Logging(), new JBossLogging());
+
+      assertThat(log.write(TEXT)).isEqualTo(Reach.NOBODY);
+      assertThat(LoggingFramework.LOADED.initiatedBy(framework.loader())).containsOnly(before);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PseudonymKeysTest {
   @Test
@@ -50,12 +51,35 @@ class PseudonymKeysTest {
     }
   }
 
+  /** The UUIDs are the same bytes, as Python's modules base64 and uuid write them. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "MkU3OEVBNTcwNTJENDM2Qk",
+        "MkU3OEVBNTcwNTJENDM2Qg",
+        "MkU3OEVBNTcwNTJENDM2Qg==",
+        "Some(5L6g3nShT-eMCtK--X86sw)",
+        "Optional[4L6g3nShT-eMCtK--X86sw]",
+        "KafkaClusterId{value=EmptNWtoR4GGWx-BH6nGLQ}",
+        "\"EmptNWtoR4GGWx-BH6nGLQ\"\r\n",
+        "5L6g3nShT+eMCtK++X86sw==",
+        "e4bea0de-74a1-4fe7-8c0a-d2bef97f3ab3",
+        "126A6D356B684781865B1F811FA9C62D",
+        "00000000000000000000000000000000",
+        "CID-00000000-0000-0000-0000-000000000000"
+      })
+  void a_public_id_is_refused_in_any_spelling(String key) {
+    assertThat(PseudonymKeys.lifetimeWith(key)).isEqualTo(IdLifetime.PUBLIC_KEY);
+  }
+
   /** The UUIDs are the examples of RFC 9562 for the versions 5 and 7. */
   @ParameterizedTest
   @CsvSource({
     "2ed6657d-e927-568b-95e1-2665a8aea6a2, KEY_FROM_A_NAME",
     "017F22E2-79B0-7CC3-98C4-DC0C0C07398F, PERIOD",
     "00000000-0000-0000-0000-000000000000, PUBLIC_KEY",
+    "00000000-0000-0000-0000-000000000000/017F22E2-79B0-7CC3-98C4-DC0C0C07398F, PERIOD",
+    "Some(q7Zk-2mX_w9RtB4uLp0aXg), PERIOD",
     "fifteen-letters, SHORT_KEY",
     "q7Zk-2mX_w9RtB4u, PERIOD",
     "shop-production-cluster, NAME_AS_KEY",

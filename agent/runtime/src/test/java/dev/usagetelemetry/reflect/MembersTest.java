@@ -103,7 +103,8 @@ class MembersTest {
   void opens_a_package_of_the_servers_module_if_needed(@TempDir Path folder) throws Exception {
     var layer = serverModuleLayer(folder);
     var module = layer.layer().findModule("example.server").orElseThrow();
-    var type = layer.layer().findLoader("example.server").loadClass("example.server.Node");
+    var type =
+        Class.forName("example.server.Node", true, layer.layer().findLoader("example.server"));
     assertThat(type.getModule()).isSameAs(module);
 
     assertThat(members.staticField(type, "state")).isNull();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
@@ -111,11 +112,34 @@ class KeyFileTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  void only_the_owner_can_read_the_file() throws IOException {
+  void the_group_can_read_a_new_file_if_it_can_read_the_data_beside_it() throws IOException {
+    var expected = Files.getPosixFilePermissions(Files.createFile(folder.resolve("orders.db")));
+    expected.retainAll(PosixFilePermissions.fromString("rw-r-----"));
+
     readOrMake();
 
-    assertThat(Files.getPosixFilePermissions(folder.resolve(NAME)))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(Files.getPosixFilePermissions(folder.resolve(NAME))).isEqualTo(expected);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void an_existing_file_keeps_its_permissions() throws IOException {
+    var ownerOnly = PosixFilePermissions.fromString("rw-------");
+    Files.setPosixFilePermissions(Files.writeString(folder.resolve(NAME), released()), ownerOnly);
+
+    readOrMake();
+
+    assertThat(Files.getPosixFilePermissions(folder.resolve(NAME))).isEqualTo(ownerOnly);
+  }
+
+  @Test
+  void no_file_is_made_in_the_root_folder_by_any_of_its_names() {
+    var root = folder.getRoot();
+    var name = "test-" + UUID.randomUUID() + "-telemetry-key.txt";
+    for (var path : List.of(root.toString(), root + ".", root + "..")) {
+      assertThatThrownBy(() -> KeyFile.readOrMake(path, name)).hasMessageContaining("root folder");
+    }
+    assertThat(root.resolve(name)).doesNotExist();
   }
 
   @Test

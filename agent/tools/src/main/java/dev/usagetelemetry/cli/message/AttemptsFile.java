@@ -8,7 +8,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.usagetelemetry.cli.Command;
 import dev.usagetelemetry.ledger.DeliveryStatus;
 import dev.usagetelemetry.model.Endpoint;
+import dev.usagetelemetry.model.HeaderField;
 import dev.usagetelemetry.schedule.CycleOutcome;
+import dev.usagetelemetry.transmit.Payload;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
+import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,11 +61,12 @@ final class AttemptsFile implements Closeable {
   }
 
   /** Records that a request with these sections begins, and returns the line for {@link #end}. */
-  ObjectNode begin(LedgerMessage kept, Endpoint endpoint, Collection<String> sections)
+  ObjectNode begin(LedgerMessage kept, Endpoint endpoint, List<String> sections, Payload payload)
       throws IOException {
     var line = JsonMapper.shared().createObjectNode().put("id", kept.id());
     line.put("profile", kept.profile()).put("endpoint", endpoint.toString());
     sections.forEach(line.putArray("sections")::add);
+    payload.headers().stream().map(HeaderField::name).forEach(line.putArray("headers")::add);
     append(line);
     return line;
   }

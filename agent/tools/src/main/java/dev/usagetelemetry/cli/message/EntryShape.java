@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -22,7 +23,8 @@ final class EntryShape {
 
   private static final Pattern PROFILE = Pattern.compile("[a-z][a-z0-9-]{0,39}");
   private static final List<String> TEXTS = List.of("outcome", "fields", "endpoint", "service");
-  private static final List<String> LISTS = List.of("optOuts", "allowedEndpoints", "sections");
+  private static final List<String> LISTS =
+      List.of("optOuts", "allowedEndpoints", "sections", "headers");
 
   /** Limits the memory for one line. The largest message has a few thousand tokens. */
   private static final JsonMapper READER =
@@ -50,6 +52,14 @@ final class EntryShape {
     } catch (JacksonException noJson) {
       return "is not valid JSON";
     }
+  }
+
+  /** Returns a list of texts in a parsed entry; null if the entry lacks the key. */
+  static @Nullable List<String> texts(JsonNode entry, String key) {
+    // Interning saves memory, since many attempts have the same texts.
+    return entry.has(key)
+        ? entry.get(key).valueStream().map(each -> each.asString().intern()).toList()
+        : null;
   }
 
   private static boolean fits(JsonNode entry) {

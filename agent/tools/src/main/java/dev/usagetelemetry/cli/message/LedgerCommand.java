@@ -142,20 +142,21 @@ public final class LedgerCommand extends Command {
   private int show(LedgerFiles files) throws IOException {
     Consumer<List<LedgerMessage>> printer =
         batch -> {
-          var sent = readSent(files, batch);
+          var sent = readSent(files, batch, false);
           batch.forEach(kept -> out().println(json ? asJson(kept, sent) : asText(kept, sent)));
         };
     return finish(LedgerReader.read(files, last, printer, printer));
   }
 
-  private SentMessages readSent(LedgerFiles files, List<LedgerMessage> batch) {
-    var sent = new SentMessages(files.file(), batch, null);
+  private SentMessages readSent(
+      LedgerFiles files, List<LedgerMessage> batch, boolean keepsDeleted) {
+    var sent = new SentMessages(files.file(), batch, null, keepsDeleted);
     sent.cutShort().forEach(cut -> warnings.add("Warning: " + cut));
     problemOfSent = sent.problem();
     return sent;
   }
 
-  /** Prints the warnings of show and view, which fail if their output may lack something. */
+  /** Prints the warnings of show and view, which fail unless the files are intact. */
   private int finish(Findings findings) {
     out().flush();
     printWarnings(findings, err());
@@ -163,7 +164,7 @@ public final class LedgerCommand extends Command {
     if (!problemOfSent.isEmpty()) {
       throw new Failed(problemOfSent + ", so more messages may have left than are shown");
     }
-    return findings.hasUnreadable() ? FAILURE : SUCCESS;
+    return findings.problem().isEmpty() ? SUCCESS : FAILURE;
   }
 
   private static String asJson(LedgerMessage kept, SentMessages sent) {
@@ -187,7 +188,8 @@ public final class LedgerCommand extends Command {
           .put("outcome", each.outcome())
           .put("delivery", each.status().toString())
           .put("service", each.service())
-          .putPOJO("sections", each.sections());
+          .putPOJO("sections", each.sections())
+          .putPOJO("headers", each.headers());
     }
     return answer.set("message", kept.message()).toString();
   }
@@ -204,7 +206,9 @@ public final class LedgerCommand extends Command {
   private int view(LedgerFiles files) throws IOException {
     var newest = new ArrayList<LedgerMessage>();
     var findings = LedgerReader.read(files, last, batch -> {}, newest::addAll);
-    var page = LedgerPage.of(files.file(), findings, newest, readSent(files, newest));
+    var isWhole = newest.size() == findings.messages();
+    newest.addAll(findings.outcomes());
+    var page = LedgerPage.of(files.file(), findings, newest, readSent(files, newest, isWhole));
     Documents.write("ledger.html", page, out());
     return finish(findings);
   }

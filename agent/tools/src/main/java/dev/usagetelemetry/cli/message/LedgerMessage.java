@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
  * and one with the outcome, which are combined here. The first line is kept as text, which takes a
  * fraction of the memory of its parsed form.
  *
- * @param line the line with the message; empty if only its outcome has been read
+ * @param line the line with the message; empty if the ledger has only attempts to send it
  * @param outcome empty if none is recorded
  * @param ended the time of the line with the outcome; without an outcome, that of the message
  * @param status how far the server's own attempts have brought the message
@@ -51,6 +51,12 @@ record LedgerMessage(
         time,
         statusIn(entry),
         "");
+  }
+
+  /** Stands for a message that only the files of {@code ledger send} still name. */
+  static LedgerMessage deleted(String id, String profile) {
+    var unknown = Instant.EPOCH;
+    return new LedgerMessage(id, unknown, profile, "", "", unknown, DeliveryStatus.NEVER_LEFT, "");
   }
 
   /**
@@ -99,7 +105,7 @@ record LedgerMessage(
     return part(key).valueStream().map(JsonNode::stringValue).toList();
   }
 
-  /** Returns false for an outcome whose message was in a file that rotation has deleted. */
+  /** Returns false for a message whose line is unreadable, or was deleted by rotation. */
   boolean hasMessage() {
     return !line.isEmpty();
   }
@@ -169,15 +175,17 @@ record LedgerMessage(
             ? outcome
             : outcome.replace(CycleOutcome.NOT_SENT, "no further attempt: ");
     // Only a redirected message can have a service label.
-    var service = part("service").asString(consent().equals(REDIRECTED) ? null : "");
+    var mayBeLabeled = !hasMessage() || consent().equals(REDIRECTED);
     return Optional.of(
         new Attempt(
             Attempt.Sender.SERVER,
+            time.toString(),
             ended.toString(),
             endpoint,
             words.isEmpty() ? Attempt.NO_OUTCOME : words,
             status,
-            service,
-            sections()));
+            part("service").asString(mayBeLabeled ? null : ""),
+            hasMessage() ? sections() : null,
+            EntryShape.texts(JsonMapper.shared().readTree(line), "headers")));
   }
 }

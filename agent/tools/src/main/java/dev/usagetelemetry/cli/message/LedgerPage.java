@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a ledger's HTML page: what was checked, and what left on each day and where to,
  * the newest first.
  *
+ * @param messages those in the ledger, and those that left before it lost their lines
  * @param all the cards of all days
  */
 record LedgerPage(
@@ -37,20 +39,25 @@ record LedgerPage(
    *
    * @param attempt null if the message never left
    * @param isLast whether this is the message's last card, which alone lists all its attempts
+   * @param isFirstDay whether this card shows the start of an attempt that ended on another day
    */
   record Card(
       LedgerMessage kept,
       @Nullable Attempt attempt,
       boolean isLast,
+      boolean isFirstDay,
       String time,
       SentMessages sent) {
 
     String day() {
-      return time.isEmpty() ? "Unknown day" : time.replaceFirst("T.*", "");
+      return dayOf(time);
     }
 
     DeliveryStatus status() {
-      return attempt == null ? DeliveryStatus.NEVER_LEFT : attempt.status();
+      if (attempt == null) {
+        return DeliveryStatus.NEVER_LEFT;
+      }
+      return isFirstDay ? DeliveryStatus.POSSIBLY_LEFT : attempt.status();
     }
 
     String destination() {
@@ -130,16 +137,23 @@ record LedgerPage(
   }
 
   static LedgerPage of(
-      Path file, Findings findings, List<LedgerMessage> messages, SentMessages sent) {
+      Path file, Findings findings, List<LedgerMessage> ofLedger, SentMessages sent) {
+    var messages =
+        Stream.concat(sent.deleted().stream(), ofLedger.stream())
+            .filter(kept -> kept.hasMessage() || sent.statusOf(kept) != DeliveryStatus.NEVER_LEFT)
+            .toList();
     var cards = new ArrayList<Card>();
     for (var kept : messages) {
       var left = sent.attemptsOf(kept).stream().filter(Attempt::mayHaveLeft).iterator();
       if (!left.hasNext()) {
-        cards.add(new Card(kept, null, true, kept.time().toString(), sent));
+        cards.add(new Card(kept, null, true, false, kept.time().toString(), sent));
       }
       while (left.hasNext()) {
         var attempt = left.next();
-        cards.add(new Card(kept, attempt, !left.hasNext(), attempt.time(), sent));
+        if (!dayOf(attempt.begun()).equals(dayOf(attempt.time()))) {
+          cards.add(new Card(kept, attempt, false, true, attempt.begun(), sent));
+        }
+        cards.add(new Card(kept, attempt, !left.hasNext(), false, attempt.time(), sent));
       }
     }
     cards.sort(Comparator.comparing(Card::time));
@@ -147,11 +161,20 @@ record LedgerPage(
     return new LedgerPage(file, findings, sent, messages, new Group("All days", cards));
   }
 
+  private static String dayOf(String time) {
+    return time.isEmpty() ? "Unknown day" : time.replaceFirst("T.*", "");
+  }
+
+  /** Returns one card for each attempt, also for an attempt that stands under two days. */
+  Group attempts() {
+    return new Group(all.name(), all.cards().stream().filter(card -> !card.isFirstDay).toList());
+  }
+
   /** Returns under which consent a message was made, followed by these attempts to send it. */
   static List<Fact> factsOf(LedgerMessage kept, List<Attempt> attempts) {
     var facts = new ArrayList<Fact>();
     facts.add(new Fact("Consent", kept.consent().isEmpty() ? "not recorded" : kept.consent()));
-    if (kept.attemptOfServer().isEmpty()) {
+    if (kept.hasMessage() && kept.attemptOfServer().isEmpty()) {
       facts.add(new Fact("When made", kept.outcome()));
     }
     attempts.forEach(each -> facts.add(new Fact("Attempt", each.describe(kept))));
@@ -170,6 +193,7 @@ record LedgerPage(
   /** Returns the field descriptions, which are available only for built-in profiles. */
   List<Dictionary> dictionaries() {
     return messages.stream()
+        .filter(LedgerMessage::hasMessage)
         .map(LedgerMessage::profile)
         .distinct()
         .sorted()
@@ -183,13 +207,17 @@ record LedgerPage(
     return messages.stream().filter(kept -> !kept.problem().isEmpty()).limit(MAX_LINKS).toList();
   }
 
+  boolean isRotated() {
+    return findings.proof().first() > 1;
+  }
+
   boolean hasMessages() {
     return !messages.isEmpty();
   }
 
   /** Returns how many older messages did not fit in memory; empty if all did. */
   String omitted() {
-    var count = findings.messages() - messages.size();
+    var count = findings.messages() - messages.stream().filter(LedgerMessage::hasMessage).count();
     return count == 0 ? "" : Long.toString(count);
   }
 }

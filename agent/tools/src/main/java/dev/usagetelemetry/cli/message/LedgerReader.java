@@ -27,6 +27,7 @@ final class LedgerReader {
    * @param hasUnreadable whether a line that is not truncated cannot be read as an entry
    * @param notedLine the name of the line with the noted hash; empty if there is none
    * @param messages how many messages the ledger has
+   * @param outcomes the outcomes in the last batch whose message is deleted or unreadable
    */
   record Findings(
       LedgerProof proof,
@@ -34,7 +35,8 @@ final class LedgerReader {
       boolean mayBeIntact,
       boolean hasUnreadable,
       String notedLine,
-      long messages) {
+      long messages,
+      List<LedgerMessage> outcomes) {
 
     /** Returns the first problem; empty if there is none. */
     String problem() {
@@ -114,8 +116,9 @@ final class LedgerReader {
       throws IOException {
     var reader = new LedgerReader(new LedgerProof(files.mayHaveLostOlder()), notedHash, older);
     files.read(reader::add);
+    var outcomes = reader.held.values().stream().filter(kept -> !kept.hasMessage()).toList();
     newest.accept(reader.release(0));
-    return reader.findings();
+    return reader.findings(outcomes);
   }
 
   /** Takes the next line, and returns false once so many are unreadable that the rest is moot. */
@@ -189,7 +192,7 @@ final class LedgerReader {
     return batch;
   }
 
-  private Findings findings() {
+  private Findings findings(List<LedgerMessage> outcomes) {
     var problems = new ArrayList<String>();
     faults.values().stream().limit(MAX_FAULTS).map(Fault::toString).forEach(problems::add);
     var lacksNoted = faults.isEmpty() && notedHash != null && notedLine.isEmpty();
@@ -204,6 +207,7 @@ final class LedgerReader {
               + (mayBeRotated ? "rotation has deleted that line, " : "")
               + "the end was cut off or the ledger was replaced");
     }
-    return new Findings(proof, problems, mayBeRotated, unreadableLines > 0, notedLine, messages);
+    return new Findings(
+        proof, problems, mayBeRotated, unreadableLines > 0, notedLine, messages, outcomes);
   }
 }

@@ -65,7 +65,7 @@ final class LedgerSending {
    * @throws Command.Failed if this machine does not allow sending, as after an opt-out
    */
   void send(List<LedgerMessage> messages, AttemptsFile record) {
-    var earlier = new SentMessages(ledger, messages, record);
+    var earlier = new SentMessages(ledger, messages, record, false);
     if (!earlier.problem().isEmpty()) {
       throw new Command.Failed(earlier.problem());
     }
@@ -132,10 +132,9 @@ final class LedgerSending {
           MessageCheck.read(kept.messageWith(sections).toString().getBytes(UTF_8)).toString();
       var key = UUID.fromString(kept.id());
       var payload = Payload.of(settings, granted, kept.profile(), kept.time(), message, key);
-      var begun = record.begin(kept, granted.endpoint(), sections);
-      var outcome =
-          transmission.send(granted, server == null ? payload : payload.inBacklogOf(server));
-      record.end(begun, count(kept, outcome));
+      var request = server == null ? payload : payload.inBacklogOf(server);
+      var begun = record.begin(kept, granted.endpoint(), sections, request);
+      record.end(begun, count(kept, transmission.send(granted, request)));
     } catch (MessageCheck.NotAMessage forged) {
       failed(kept, "not a message from the agent: " + forged.getMessage());
     } catch (IllegalArgumentException forged) {

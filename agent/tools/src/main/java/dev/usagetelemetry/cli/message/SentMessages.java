@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,13 +41,21 @@ final class SentMessages {
   /** This is enough for 200,000 ids, and fits into a small heap. */
   private static final int MAX_BYTES_OF_IDS = 8 * 1024 * 1024;
 
+  /** The files outlive rotation, so they can name any number of messages. */
+  private static final int MAX_DELETED = 10_000;
+
   private final Map<String, List<Attempt>> attempts = new HashMap<>();
+
+  /** The newest messages that the two files name, but that the ledger no longer has. */
+  private final Map<String, LedgerMessage> deleted = new LinkedHashMap<>();
 
   /** The lines of {@code FILE.sent}: ids, and the starts of ids that a full disk has cut. */
   private final Set<String> sent = new HashSet<>();
 
   private final List<String> cutShort = new ArrayList<>();
   private final boolean keepsOnlyDeliveries;
+  private final boolean keepsDeleted;
+  private boolean hasDroppedDeleted;
   private String problem = "";
 
   /**
@@ -54,8 +64,15 @@ final class SentMessages {
    * @param ledger the ledger's newest file
    * @param locked null unless this command sends. It then needs only the deliveries, so that failed
    *     attempts take no memory.
+   * @param keepsDeleted true if these are all the ledger's messages, and the attempts of other
+   *     messages are wanted too
    */
-  SentMessages(Path ledger, List<LedgerMessage> messages, @Nullable AttemptsFile locked) {
+  SentMessages(
+      Path ledger,
+      List<LedgerMessage> messages,
+      @Nullable AttemptsFile locked,
+      boolean keepsDeleted) {
+    this.keepsDeleted = keepsDeleted;
     keepsOnlyDeliveries = locked != null;
     messages.forEach(kept -> attempts.put(kept.id(), new ArrayList<>(0)));
     read(ledger.resolveSibling(ledger.getFileName() + ".sent"), this::readIds);
@@ -86,7 +103,7 @@ final class SentMessages {
       var rest = ANY_ID.substring(Math.min(id.length(), ANY_ID.length()));
       if (!StringShape.UUID.fits(id + rest)) {
         noteForeign(file, position, "message ids");
-      } else if (attempts.containsKey(id)) {
+      } else if (rest.isEmpty() && tracks(id, "")) {
         sent.add(id);
       } else if (!id.isEmpty() && !rest.isEmpty()) {
         noteCut(file, position);
@@ -133,33 +150,49 @@ final class SentMessages {
     }
   }
 
+  /** Returns whether this message's attempts are wanted, and makes room for them if so. */
+  private boolean tracks(String id, String profile) {
+    if (keepsDeleted && attempts.putIfAbsent(id, new ArrayList<>(0)) == null) {
+      deleted.put(id, LedgerMessage.deleted(id, profile));
+    }
+    if (deleted.size() > MAX_DELETED) {
+      var oldest = deleted.keySet().iterator().next();
+      List.of(deleted.keySet(), attempts.keySet(), sent).forEach(ids -> ids.remove(oldest));
+      hasDroppedDeleted = true;
+    }
+    return attempts.containsKey(id);
+  }
+
   private void keep(JsonNode line) {
-    var known = attempts.get(line.path("id").asString());
+    var id = line.path("id").asString();
+    var known = tracks(id, line.path("profile").asString().intern()) ? attempts.get(id) : null;
     var status = DeliveryStatus.parse(line.path("delivery").asString("")).orElse(POSSIBLY_LEFT);
     if (known == null || (keepsOnlyDeliveries && status != DELIVERED)) {
       return;
     }
+    var time = line.path("time").asString();
+    var begun = time;
     // Interning saves memory, since many attempts have the same texts.
-    var sections =
-        line.path("sections").valueStream().map(each -> each.asString().intern()).toList();
-    var next =
-        new Attempt(
-            LEDGER_SEND,
-            line.path("time").asString(),
-            line.path("endpoint").asString("").intern(),
-            line.path("outcome").asString(Attempt.NO_OUTCOME).intern(),
-            status,
-            "",
-            line.has("sections") ? sections : null);
+    var endpoint = line.path("endpoint").asString("").intern();
     // An outcome replaces the line that was written before its request.
     for (var i = known.size() - 1; i >= 0 && line.has("outcome"); i--) {
       if (known.get(i).outcome().equals(Attempt.NO_OUTCOME)
-          && known.get(i).endpoint().equals(next.endpoint())) {
-        known.remove(i);
+          && known.get(i).endpoint().equals(endpoint)) {
+        begun = known.remove(i).begun();
         break;
       }
     }
-    known.add(next);
+    known.add(
+        new Attempt(
+            LEDGER_SEND,
+            begun,
+            time,
+            endpoint,
+            line.path("outcome").asString(Attempt.NO_OUTCOME).intern(),
+            status,
+            "",
+            EntryShape.texts(line, "sections"),
+            EntryShape.texts(line, "headers")));
   }
 
   /** Returns every attempt to send a message, the server's first. */
@@ -168,13 +201,13 @@ final class SentMessages {
     var all = new ArrayList<>(attempts.getOrDefault(id, List.of()));
     if (sent.contains(id)) {
       if (all.stream().noneMatch(each -> each.status() == DELIVERED)) {
-        all.add(new Attempt(LEDGER_SEND, "", "", "sent", DELIVERED, "", null));
+        all.add(Attempt.undated("sent", DELIVERED));
       }
     } else if (kept.mayBeSent()
         && all.stream().noneMatch(Attempt::mayHaveLeft)
         && IntStream.range(1, id.length()).anyMatch(end -> sent.contains(id.substring(0, end)))) {
       var outcome = "unknown: an incomplete id of a sent message begins like this message's id";
-      all.add(new Attempt(LEDGER_SEND, "", "", outcome, POSSIBLY_LEFT, "", null));
+      all.add(Attempt.undated(outcome, POSSIBLY_LEFT));
     }
     kept.attemptOfServer().ifPresent(first -> all.add(0, first));
     return all;
@@ -185,6 +218,14 @@ final class SentMessages {
     return attemptsOf(kept).stream()
         .map(Attempt::status)
         .reduce(kept.status(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+  }
+
+  Collection<LedgerMessage> deleted() {
+    return deleted.values();
+  }
+
+  boolean hasDroppedDeleted() {
+    return hasDroppedDeleted;
   }
 
   /** Returns a phrase for each truncated line in the two files. */

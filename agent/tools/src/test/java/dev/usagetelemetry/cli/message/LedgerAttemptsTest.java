@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,13 +55,86 @@ class LedgerAttemptsTest extends LedgerFixture {
   }
 
   @Test
-  void a_servers_retry_after_midnight_stands_under_the_day_of_its_outcome() throws Exception {
+  void a_servers_retries_around_midnight_stand_under_both_days_and_count_once() throws Exception {
     write(Instant.parse("2026-11-25T23:59:00Z"), id, "kafka", "\"message\":{}," + GRANTED);
     write(Instant.parse("2026-11-26T00:05:00Z"), id, "kafka", DELIVERED.substring(1));
 
-    assertThat(days()).containsExactly("2026-11-26 1 1 0 0");
+    assertThat(days()).containsExactly("2026-11-26 1 1 0 0", "2026-11-25 1 0 1 0");
+    assertThat(run("view").out().split("By day", -1)[0])
+        .contains("https://vendor.example/</td><td>1</td><td>1</td><td>0</td>");
     assertThat(shownAttempts().findValuesAsString("by")).containsExactly("server");
     assertThat(shownAttempts().findValuesAsString("time")).containsExactly("2026-11-26T00:05:00Z");
+  }
+
+  @Test
+  void a_request_that_is_answered_after_midnight_stands_under_both_days() throws Exception {
+    appendUnsent();
+    attemptLine("2026-11-27", FIRST, "");
+    attemptLine("2026-11-28", FIRST, DELIVERED);
+
+    assertThat(days()).containsExactly("2026-11-28 1 1 0 0", "2026-11-27 1 0 1 0");
+  }
+
+  @Test
+  void requests_still_count_after_rotation_has_deleted_their_message() throws Exception {
+    appendUnsent();
+    request("2026-11-27", FIRST, POSSIBLY_LEFT);
+    request("2026-11-29", FIRST, DELIVERED);
+    rotateFirstLineAway();
+
+    assertThat(days())
+        .containsExactly("2026-11-29 1 1 0 0", "2026-11-27 1 0 1 0", "2026-11-25 0 0 0 2");
+    assertThat(section("2026-11-29")).contains(id + " is deleted").doesNotContain("The message");
+    assertThat(run("view").out())
+        .contains("The entries before number 2 are gone")
+        .doesNotContain("too large");
+    assertThat(run("view").exit()).isZero();
+  }
+
+  @Test
+  void a_servers_outcome_still_counts_after_rotation_has_deleted_its_message() throws Exception {
+    write(id, "kafka", "\"message\":{}," + GRANTED);
+    write(id, "kafka", DELIVERED.substring(1));
+    rotateFirstLineAway();
+
+    assertThat(days()).containsExactly("2026-11-25 1 1 0 2");
+    assertThat(section("2026-11-25")).contains("an endpoint that is not recorded");
+  }
+
+  @Test
+  void a_deleted_message_is_not_said_to_have_never_left() throws Exception {
+    appendUnsent();
+    request("2026-11-27", FIRST, ",\"outcome\":\"failed\",\"delivery\":\"never left\"");
+    rotateFirstLineAway();
+
+    assertThat(days()).containsExactly("2026-11-25 0 0 0 2");
+  }
+
+  @Test
+  void the_page_says_if_it_has_no_room_for_all_deleted_messages() throws Exception {
+    appendUnsent();
+    Files.write(sentIds(), Stream.generate(() -> "" + UUID.randomUUID()).limit(10_001).toList());
+
+    assertThat(run("view").out())
+        .contains("too many messages", "Unknown day</a></td><td>10000</td>");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ,"headers":["X-Customer","X-Key"] | with the header fields X-Customer, X-Key
+          ''                                | which header fields left is not recorded
+          """)
+  void names_the_header_fields_or_says_that_it_lacks_them(String member, String words)
+      throws Exception {
+    write(id, "kafka", "\"message\":{}," + GRANTED + member + POSSIBLY_LEFT);
+    request("2026-11-27", FIRST, member + DELIVERED);
+
+    assertThat(run("show").out()).contains(words);
+    assertThat(section("2026-11-25")).contains(words);
+    assertThat(section("2026-11-27")).contains(words);
   }
 
   @Test
@@ -145,6 +219,22 @@ class LedgerAttemptsTest extends LedgerFixture {
 
   private void appendUnsent() throws Exception {
     append(id, "kafka", "{\"version\":\"4.4.0\",\"topics\":{\"count\":3}}", NO_ENDPOINT, List.of());
+  }
+
+  /** Adds two unsent messages, and leaves the files as rotation does when it deletes one. */
+  private void rotateFirstLineAway() throws Exception {
+    append(
+        UUID.randomUUID(),
+        "kafka",
+        "{\"version\":\"2.0\"}",
+        NO_ENDPOINT + ": " + "x".repeat(1024 * 1024),
+        List.of());
+    append("3.0", NO_ENDPOINT);
+    var lines = Files.readAllLines(file());
+    var last = lines.size() - 1;
+    Files.writeString(
+        folder.resolve("ledger.json.9"), String.join("\n", lines.subList(1, last)) + "\n");
+    Files.writeString(file(), lines.get(last) + "\n");
   }
 
   private void request(String day, String endpoint, String outcome) throws Exception {

@@ -221,7 +221,7 @@ class LedgerCommandTest extends LedgerFixture {
   @Test
   void show_prints_a_message_with_its_outcome() throws Exception {
     var id = UUID.randomUUID();
-    write(id, "kafka", "\"message\":{\"version\":\"4.4.0\"}," + GRANTED);
+    write(id, "kafka", "\"message\":{\"version\":\"4.4.0\"},\"headers\":[]," + GRANTED);
     append(id, "kafka", null, FAILED, List.of());
 
     assertThat(run("show").out())

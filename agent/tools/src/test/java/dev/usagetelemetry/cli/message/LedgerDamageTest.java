@@ -47,6 +47,7 @@ class LedgerDamageTest extends LedgerFixture {
 
     assertThat(run("verify").out()).isEqualTo("The ledger is not intact: " + fault + "\n");
     assertThat(run("show").out()).contains("\"version\"");
+    assertThat(List.of(run("show").exit(), run("view").exit())).containsOnly(1);
     var figures = List.of(run("view").out().split("<figure", -1));
     assertThat(figures.get(0)).contains(fault);
     assertThat(
