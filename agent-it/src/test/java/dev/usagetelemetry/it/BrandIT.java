@@ -251,9 +251,27 @@ class BrandIT {
     var date = tool.run("brand", "1.jar", "--profile", profile, "--release", "20250223");
     var offered = tool.run("brand", "2.jar", "--profile", profile, "--release", "20250223.0");
 
-    assertThat(date.exit()).isZero();
+    assertThat(date.exit()).isEqualTo(2);
     assertThat(date.err()).contains("20250223.0");
+    assertThat(offered.exit()).isZero();
     assertThat(offered.err()).doesNotContain("--release");
+  }
+
+  @Test
+  void a_release_that_is_no_version_is_refused_unless_the_messages_get_another_version()
+      throws Exception {
+    var profile = profileWith("tls");
+    for (var release : List.of("unspecified", "")) {
+      var result = tool.run("brand", "1.jar", "--profile=" + profile, "--release", release);
+
+      assertThat(result.exit()).isEqualTo(2);
+      assertThat(result.err()).contains("--release is not a version", "shop reads none");
+      assertThat(directory.resolve("1.jar")).doesNotExist();
+    }
+
+    tool.succeed("brand 2.jar --profile %s --release unspecified --set version=2.0", profile);
+    Files.writeString(profile, Files.readString(profile).replaceAll("tls|flag", "version"));
+    tool.succeed("brand 3.jar --profile %s --release unspecified", profile);
   }
 
   @Test

@@ -115,7 +115,7 @@ public final class BrandCommand extends Command {
             + " collector knows which fields they have. Your own profile"
             + " reports it if it reads no version. A version given with --set wins."
       })
-  private String release = "";
+  private @Nullable String release;
 
   @Option(
       names = "--support-ends",
@@ -197,8 +197,7 @@ public final class BrandCommand extends Command {
     write(branded, signer);
     var warnings = new ArrayList<>(BrandWarnings.about(brand, added.values()));
     warnings.addAll(
-        BrandWarnings.aboutRelease(
-            Typed.text(release), brand, products(added.values()), this::takesRelease));
+        BrandWarnings.aboutRelease(release(), brand, products(added.values()), this::takesRelease));
     warnings.addAll(BrandWarnings.fromCheck(added.values(), lists.places()));
     brand.remove(Brand.PROFILES_OF_THE_BRAND);
     out().println(jar + ": " + account(brand.keySet(), added.values(), signer));
@@ -207,6 +206,10 @@ public final class BrandCommand extends Command {
     }
     warnings.forEach(err()::println);
     return SUCCESS;
+  }
+
+  private String release() {
+    return release == null ? "" : Typed.text(release);
   }
 
   private String day(String typed) {
@@ -274,7 +277,7 @@ public final class BrandCommand extends Command {
       lastFields.putAll(OldFields.lines(since, products(named).stream().map(Profile::id).toList()));
       branded.add(OldFields.HISTORY, OldFields.history(since, lastFields.values()));
     }
-    var version = brand.getOrDefault("version", Typed.text(release));
+    var version = brand.getOrDefault("version", release());
     if (version.isEmpty() && !products(named).isEmpty()) {
       err()
           .println(
@@ -300,16 +303,18 @@ public final class BrandCommand extends Command {
 
   /**
    * Returns the version that {@code --release} supplies to a profile, in the form that a message
-   * can have. Empty for a built-in profile, and if the setting {@code version} is baked in.
+   * can have. Empty for a built-in profile, and if the setting {@code version} is baked in. Fails
+   * if the profile's messages would have no version at all.
    */
   private Optional<String> suppliedVersion(Profile product, Map<String, String> brand) {
-    var typed = Typed.text(release);
-    if (!takesRelease(product) || brand.containsKey("version") || typed.isEmpty()) {
+    if (release == null || !takesRelease(product) || brand.containsKey("version")) {
       return Optional.empty();
     }
-    var version = VersionText.find(typed);
-    if (version.isEmpty() && product.isShort() && !product.message().containsKey("version")) {
-      throw usageError("--release is not a version such as " + VersionText.exampleFor(typed));
+    var version = VersionText.find(release());
+    if (version.isEmpty() && !product.message().containsKey("version")) {
+      throw usageError(
+          "--release is not a version such as %s, and the profile %s reads none"
+              .formatted(VersionText.exampleFor(release()), product.id()));
     }
     return version;
   }
@@ -406,7 +411,7 @@ public final class BrandCommand extends Command {
       }
       requireIntact("--set " + setting.getKey(), setting.getValue());
     }
-    requireIntact("--release", release);
+    requireIntact("--release", release());
     try {
       var read = new HashMap<>(settings);
       // Add a dummy endpoint if there is none, because settings such as "format" and "headers" are
