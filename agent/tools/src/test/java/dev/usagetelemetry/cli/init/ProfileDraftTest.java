@@ -37,6 +37,15 @@ class ProfileDraftTest {
   }
 
   @Test
+  void drafts_a_stored_key_as_a_comment_that_works_without_its_slashes() throws Exception {
+    var draft = ProfileDraft.of(SHOP, List.of(CLASSES));
+    var enabled = draft.replace("// \"pseudonymKey\"", "\"pseudonymKey\"");
+
+    assertThat(ProfileReader.read(draft).hasKey()).isFalse();
+    assertThat(ProfileReader.read(enabled).storesKey()).isTrue();
+  }
+
+  @Test
   void drafts_no_accessor_of_a_data_class_twice() throws Exception {
     assertThat(ProfileDraft.of(Depot.class.getName(), List.of(CLASSES)))
         .contains("server.config.getMaxShelves()")
