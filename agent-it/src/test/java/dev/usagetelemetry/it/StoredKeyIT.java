@@ -154,6 +154,7 @@ class StoredKeyIT {
     }
     var trial = program().underAgentTool("preview", "--profile", profile.toString()).succeed();
     assertThat(trial.out()).contains("nodeId");
+    assertThat(trial.err()).contains("are temporary", FILE).doesNotContain("pseudonymKey");
     assertThat(home).isEmptyDirectory();
 
     tool.succeed("dictionary %s --to documents", profile);
@@ -162,6 +163,27 @@ class StoredKeyIT {
           .content()
           .containsSubsequence(
               "What is written to disk", FILE, "property('home')", "An opt-out prevents");
+    }
+  }
+
+  @Test
+  void a_preview_names_a_key_that_has_no_folder() throws Exception {
+    var trial =
+        program().option("-Dhome=").underAgentTool("preview", "--profile", profile.toString());
+
+    assertThat(trial.succeed().err())
+        .containsSubsequence("Absent", "pseudonymKey: storedIn does not give exactly one folder");
+  }
+
+  @Test
+  void a_preview_has_the_lasting_id_once_a_message_has_had_it() throws Exception {
+    try (var receiver = new Receiver();
+        var process = server("endpoint=" + receiver.url()).start()) {
+      var sent = receiver.awaitAny().at("/cluster/nodeId").asString();
+      var preview = AgentTool.in(directory).run("preview", Long.toString(process.pid()));
+
+      assertThat(preview.out()).contains("\"nodeId\": \"" + sent + "\"");
+      assertThat(preview.err()).doesNotContain("temporary", "pseudonymKey");
     }
   }
 

@@ -51,6 +51,9 @@ public final class Answers {
   /** The JSON key of the captures that may give a wrong value, each with what to do about it. */
   public static final String WARNINGS = "warnings";
 
+  /** The JSON key of the key file's name, in a preview whose ids were made without that file. */
+  public static final String UNREAD_KEY_FILE = "unreadKeyFile";
+
   /**
    * The request to collect garbage, which has no answer. Only {@code preview -- COMMAND} sends it,
    * to the JVMs that it has started.
@@ -210,6 +213,9 @@ public final class Answers {
     }
     writeTexts("leftOut", report.leftOut(), answer);
     writeTexts("absent", report.absent(), answer);
+    if (assembler.lacksStoredKey()) {
+      answer.writeStringProperty(UNREAD_KEY_FILE, assembler.profile().keyFile());
+    }
     answer.writeNumberProperty("millis", (System.nanoTime() - begin) / 1_000_000);
   }
 

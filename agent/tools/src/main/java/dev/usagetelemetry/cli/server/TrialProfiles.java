@@ -46,6 +46,9 @@ final class TrialProfiles {
 
   private final Map<File, NamedProfile> finished = new HashMap<>();
 
+  /** The setting {@code profiles} that names the copies; empty if there are none. */
+  private String copies = "";
+
   private List<Path> lastClassPath = List.of();
   private long lastChangeNanos;
   private Command.@Nullable Failed lastFailure;
@@ -88,7 +91,16 @@ final class TrialProfiles {
       expandLists();
     }
     finished.putAll(typedTexts);
-    return hasLists || isTyped ? agent + "=profiles=" + writeCopies() : agent;
+    copies = hasLists || isTyped ? writeCopies() : "";
+    return copies.isEmpty() ? agent : agent + "=profiles=" + copies;
+  }
+
+  /**
+   * Returns the variable that gives the same profiles to a vendor's jar in a start script, which
+   * does not read the arguments of {@link #agentOption}. Call that method first.
+   */
+  Map<String, String> variables() {
+    return copies.isEmpty() ? Map.of() : Map.of("USAGE_TELEMETRY_PROFILES", copies);
   }
 
   /**

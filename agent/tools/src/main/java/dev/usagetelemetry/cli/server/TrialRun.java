@@ -52,14 +52,16 @@ final class TrialRun {
 
   private final Trial trial;
   private final TrialSettings settings;
+  private final TrialProfiles profiles;
   private final TrialGoal goal;
   private final Path folder;
   private final long beginNanos = System.nanoTime();
   private long lastUndecidedNanos = beginNanos;
   private boolean hasExplainedWait;
 
-  private TrialRun(Trial trial, String agent, TrialGoal goal, Path folder) {
-    this.goal = goal;
+  private TrialRun(Trial trial, String agent, TrialProfiles profiles, Path folder) {
+    this.profiles = profiles;
+    this.goal = profiles.goal();
     this.trial = trial;
     this.settings = new TrialSettings(agent, folder.resolve("ledger.json"));
     this.folder = folder;
@@ -76,7 +78,7 @@ final class TrialRun {
       throws IOException, InterruptedException {
     var folder = Files.createTempDirectory("usage-telemetry-preview");
     var profiles = new TrialProfiles(trial, agent, folder, files);
-    var run = new TrialRun(trial, profiles.agentOption(), profiles.goal(), folder);
+    var run = new TrialRun(trial, profiles.agentOption(), profiles, folder);
     var message = run.message();
     run.clear();
     return message;
@@ -113,6 +115,7 @@ final class TrialRun {
     var builder = new ProcessBuilder(trial.command().words()).redirectErrorStream(true);
     builder.redirectOutput(output().toFile());
     builder.environment().putAll(settings.variables());
+    builder.environment().putAll(profiles.variables());
     try {
       return trial.start(builder);
     } catch (Command.Failed notFound) {
@@ -248,9 +251,9 @@ final class TrialRun {
             .filter(each -> each.has("absent") && goal.accepts(each))
             .findFirst();
     answer.set("absent", later.map(each -> AbsentFields.of(entry, each)).orElse(none));
-    later
-        .map(each -> each.get(Answers.WARNINGS))
-        .ifPresent(warnings -> answer.set(Answers.WARNINGS, warnings));
+    for (var key : List.of(Answers.WARNINGS, Answers.UNREAD_KEY_FILE)) {
+      later.map(each -> each.get(key)).ifPresent(value -> answer.set(key, value));
+    }
     if (later.isEmpty()) {
       trial.say(
           "The server could not be asked for a second message, so it is unknown which fields are"
