@@ -73,7 +73,7 @@ class VendorsGuideIT {
       new PrintedSchema(Files.readString(directory.resolve("documents/schema/hsqldb.json")))
           .assertValid(List.of(message));
       assertThat(Receiver.parse(message).at("/databases/count").asInt()).isEqualTo(1);
-      assertThat(directory.resolve("hsqldb-telemetry-key.txt")).isNotEmptyFile();
+      assertThat(directory.resolve("data/hsqldb-telemetry-key.txt")).isNotEmptyFile();
       terminal.stop(Terminal.RECEIVER);
 
       for (var block : FencedBlock.in(COLLECTORS_GUIDE)) {

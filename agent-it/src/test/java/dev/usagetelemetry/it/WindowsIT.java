@@ -13,6 +13,7 @@ import dev.usagetelemetry.it.process.JavaCommand;
 import dev.usagetelemetry.it.process.Jdk;
 import dev.usagetelemetry.it.process.Ports;
 import dev.usagetelemetry.it.process.Wait;
+import dev.usagetelemetry.it.process.Wine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,21 +34,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("any-jdk")
 class WindowsIT {
 
-  /** Where {@code .ci/missing} installs it. */
-  private static final String JAVA = onDriveZ("/opt/windows-jdk-17/Library/lib/jvm/bin/java.exe");
+  private static final String JAVA = Wine.JAVA_HOME + "\\bin\\java.exe";
 
   @TempDir static Path prefix;
 
   @BeforeAll
   static void createWindows() throws IOException {
-    wine(prefix, "wine", "wineboot", "--init").succeed();
+    Wine.createIn(prefix);
   }
 
-  /** The programs of this prefix are children of its server, not of the test. */
   @AfterEach
   void endItsPrograms() throws IOException {
-    wine(prefix, "wineserver", "--kill").run();
-    wine(prefix, "wineserver", "--wait").run();
+    new Wine(prefix).endPrograms();
   }
 
   @Test
@@ -178,10 +176,6 @@ class WindowsIT {
   }
 
   private static JavaCommand wine(Path folder, String program, String... arguments) {
-    return new JavaCommand(folder)
-        .program(Path.of(program), arguments)
-        .variable("WINEPREFIX", prefix.toString())
-        .variable("WINEDEBUG", "-all")
-        .variable("WINEDLLOVERRIDES", "mscoree,mshtml=");
+    return new Wine(prefix).command(folder, program, arguments);
   }
 }
