@@ -18,8 +18,7 @@ final class JulLogging implements LogRoute {
   @Override
   public @Nullable LogCall line(ServerClasses classes, String text) {
     // RootLogger is initialized when the LogManager is created. If the agent created the manager,
-    // the
-    // server could no longer choose its own.
+    // the server could no longer choose its own.
     if (!classes.hasJdkClass("java.logging", "java.util.logging.LogManager$RootLogger")
         || isBoundToLog4j2()) {
       return null;

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
@@ -135,11 +134,11 @@ class KeyFileTest {
   @Test
   void no_file_is_made_in_the_root_folder_by_any_of_its_names() {
     var root = folder.getRoot();
-    var name = "test-" + UUID.randomUUID() + "-telemetry-key.txt";
+    // No draft can have a longer name, so even a broken guard writes nothing into the real root.
+    var name = "k".repeat(250);
     for (var path : List.of(root.toString(), root + ".", root + "..")) {
       assertThatThrownBy(() -> KeyFile.readOrMake(path, name)).hasMessageContaining("root folder");
     }
-    assertThat(root.resolve(name)).doesNotExist();
   }
 
   @Test

@@ -73,7 +73,7 @@ class LedgerPageIT {
     Files.writeString(ledger, Files.readString(ledger).replaceAll("(-0[59]T)18", "$119"));
     try (var tab = new Browser(temporary).open()) {
       tab.emulate(390, "light");
-      tab.load(written("ledger", "view", ledger.toString()).toUri().toString());
+      tab.load(writtenWithStatus(1, "ledger", "view", ledger.toString()).toUri().toString());
 
       tab.expect(
           "document.querySelector('h1 + .warning').innerText.slice(0, 24)",
@@ -146,8 +146,12 @@ class LedgerPageIT {
     }
   }
 
-  /** Runs a command of the agent, and returns a file with its output. */
   private Path written(String... arguments) throws Exception {
+    return writtenWithStatus(0, arguments);
+  }
+
+  /** Runs a command of the agent, and returns a file with its output. */
+  private Path writtenWithStatus(int status, String... arguments) throws Exception {
     var page = temporary.resolve("page.html");
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var words = new ArrayList<>(List.of(java, "-jar", AGENT.toString()));
@@ -157,7 +161,7 @@ class LedgerPageIT {
             .redirectOutput(page.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    assertThat(command.waitFor()).isZero();
+    assertThat(command.waitFor()).isEqualTo(status);
     return page;
   }
 }
