@@ -250,7 +250,7 @@ class GradleRecipeIT {
   /** Expects that the build file names {@code released/telemetry.jar} as the last release. */
   private void assertThatTheNextReleaseIsGuarded() throws IOException {
     Files.copy(
-        directory.resolve("our servers/job-server-1.0/agent/telemetry.jar"),
+        directory.resolve("our servers/job-server-1.0/telemetry.jar"),
         Files.createDirectory(project.resolve("released")).resolve("telemetry.jar"));
     profileReads("count", "pausedCount");
     assertThat(succeed("-Pversion=2.0", "distZip")).contains("added: queues.pausedCount");
@@ -262,7 +262,8 @@ class GradleRecipeIT {
         .contains("\"2.0\"", "\"1.0\"");
 
     profileReads("pausedCount");
-    assertThat(fail("-Pversion=2.1", "distZip")).contains("queues.count was removed");
+    assertThat(fail("-Pversion=2.1", "distZip")).contains("queues.count was removed", "failOn");
+    assertThat(project.resolve("build/usage-telemetry/telemetry.jar")).doesNotExist();
     assertThat(project.resolve("build/distributions/job-server-2.1.zip")).doesNotExist();
   }
 

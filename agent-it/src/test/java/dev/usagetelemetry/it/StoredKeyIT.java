@@ -166,13 +166,17 @@ class StoredKeyIT {
     }
   }
 
-  @Test
-  void a_preview_names_a_key_that_has_no_folder() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "missing"})
+  void a_preview_names_a_key_that_has_no_folder(String folder) throws Exception {
     var trial =
-        program().option("-Dhome=").underAgentTool("preview", "--profile", profile.toString());
+        program()
+            .option("-Dhome=" + folder)
+            .underAgentTool("preview", "--profile", profile.toString());
 
     assertThat(trial.succeed().err())
-        .containsSubsequence("Absent", "pseudonymKey: storedIn does not give exactly one folder");
+        .containsSubsequence("Absent", "pseudonymKey: storedIn does not give exactly one folder")
+        .doesNotContain("are temporary");
   }
 
   @Test

@@ -156,7 +156,8 @@ final class QueryCommand implements Callable<Integer> {
   private Map<String, List<Path>> only(Map<String, List<Path>> files, Products products) {
     if (files.isEmpty()) {
       throw new IllegalArgumentException(
-          "there are no messages yet that it can read. For your own product, give --schema");
+          "there are no messages yet that it can read. For your own product, give --schema."
+              + " To read today's messages, add --min-group 1");
     }
     if (product == null) {
       return files;

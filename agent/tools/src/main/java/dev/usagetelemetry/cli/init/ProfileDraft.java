@@ -33,10 +33,10 @@ public final class ProfileDraft {
       %s
         },
 
-        // To count installations, name the server's data folder here. The agent keeps a key in it,
+        // To count installations, read the server's data folder here. The agent keeps a key in it,
         // so it must last (in a container, on a volume), and the server must not parse, serve or
         // delete every file in it.
-        // "pseudonymKey": { "storedIn": "server.dataDirectory" },
+        // "pseudonymKey": { "storedIn": "property('dataFolder')" },
 
         "message": {
       %s
