@@ -52,6 +52,9 @@ spec:
           volumeMounts:
             - name: messages
               mountPath: /data
+            # Each command unpacks DuckDB's library here, so that "delete" works on a full volume.
+            - name: tmp
+              mountPath: /tmp
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
@@ -82,6 +85,9 @@ spec:
           resources:
             requests: {cpu: 10m, memory: 16Mi}
             limits: {memory: 64Mi}
+      volumes:
+        - name: tmp
+          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: messages
