@@ -54,7 +54,7 @@ class NginxRecipeIT {
                 "X-Forwarded-For: 192.0.2." + attempt));
       }
       assertThat(answers).as("a sender that names other addresses").contains("429");
-      assertThat(status(1, "figures.json")).isEqualTo("403");
+      assertThat(status(1, "figures.json")).isEqualTo("401");
     }
   }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -20,6 +21,8 @@ public final class CollectorJar implements AutoCloseable {
 
   private static final String LISTENING = "Listening on ";
 
+  private static final Pattern PASSWORD =
+      Pattern.compile("password until the next start is (\\S+)");
   private static final Pattern STORED = Pattern.compile("telemetry_messages_total\\{[^}]*} (\\d+)");
 
   private final JavaProcess process;
@@ -120,8 +123,16 @@ public final class CollectorJar implements AutoCloseable {
     return JsonMapper.shared().readTree(get("figures.json"));
   }
 
+  /** Reads a document, with the random password if the collector has printed one. */
   private String get(String path) throws IOException {
-    try (var in = URI.create(url() + path).toURL().openStream()) {
+    var connection = URI.create(url() + path).toURL().openConnection();
+    var printed = PASSWORD.matcher(process.out());
+    if (printed.find()) {
+      var login = ("reader:" + printed.group(1)).getBytes(UTF_8);
+      connection.setRequestProperty(
+          "Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+    try (var in = connection.getInputStream()) {
       return new String(in.readAllBytes(), UTF_8);
     }
   }

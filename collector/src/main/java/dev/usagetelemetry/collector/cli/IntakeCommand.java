@@ -66,7 +66,8 @@ final class IntakeCommand implements Callable<Integer> {
                 new Collector.Receiving(
                     reader, topic, metrics, new RecentRefusals(Clock.systemUTC())))) {
       Polling.start(inputs::refresh);
-      listen.server().printAddress(collector.port(), inputs.state().chosen().all().size());
+      var products = inputs.state().chosen().all().size();
+      listen.server().printAddress(collector.port(), products + " products");
       stopping.await();
     }
     return 0;

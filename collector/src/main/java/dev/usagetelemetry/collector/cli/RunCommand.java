@@ -57,7 +57,8 @@ final class RunCommand implements Callable<Integer> {
                 listening,
                 live.start(store.writer(), store::isUp, refusals),
                 new Collector.Receiving(reader, store, metrics, refusals))) {
-      listen.server().printAddress(collector.port(), live.inputs().state().chosen().all().size());
+      var products = live.inputs().state().chosen().all().size();
+      listen.server().printAddress(collector.port(), products + " products");
       stopping.await();
     }
     return 0;

@@ -5,6 +5,7 @@ import dev.usagetelemetry.collector.server.Access;
 import dev.usagetelemetry.collector.server.Listening;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -36,22 +37,37 @@ final class ServerOptions {
           "A PKCS#12 file with the certificate. Set its password in COLLECTOR_KEYSTORE_PASSWORD.")
   private @Nullable Path keyStore;
 
+  private @Nullable String randomPassword;
+
   /**
    * Returns the HTTP server's settings. It validates the page's password and the senders' tokens,
    * so call it before slow work or changes to files.
+   *
+   * @param isOwnFleet if true, the page always gets a password, because a request through a proxy
+   *     on this machine can look exactly like a direct one
    */
   Listening listening(int port, int perAddress, boolean isOwnFleet) {
-    var access = Access.of(System.getenv(), isOwnFleet);
+    var access = Access.of(System.getenv());
+    if (isOwnFleet && access.password() == null) {
+      randomPassword = UUID.randomUUID().toString().replace("-", "");
+      access = access.withPassword(randomPassword);
+    }
     var listening = new Listening(bind, port, perAddress, Networks.of(proxies), keyStore, access);
-    if (isOwnFleet && access.password() == null && !listening.isLoopback()) {
+    if (randomPassword != null && !listening.isLoopback()) {
       throw new IllegalArgumentException(
           "with --own-fleet, a collector that other machines can reach needs " + Access.PASSWORD);
     }
     return listening;
   }
 
-  void printAddress(int port, int products) {
-    System.out.printf("Listening on %s, for %d products%n", url(port), products);
+  /** Prints the random password, if there is one, and then the address and whom it serves. */
+  void printAddress(int port, String audience) {
+    if (randomPassword != null) {
+      System.out.printf(
+          "%s is not set, so the password until the next start is %s%n",
+          Access.PASSWORD, randomPassword);
+    }
+    System.out.printf("Listening on %s, for %s%n", url(port), audience);
   }
 
   String url(int port) {

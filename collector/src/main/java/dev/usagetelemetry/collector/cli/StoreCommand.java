@@ -140,7 +140,7 @@ final class StoreCommand implements Callable<Integer> {
     try (stopping;
         var collector = listening == null ? null : Collector.start(listening, documents, null)) {
       if (collector != null) {
-        System.out.printf("Listening on %s, for readers%n", server.url(collector.port()));
+        server.printAddress(collector.port(), "readers");
       }
       System.out.println("Reading " + from);
       reader.run();

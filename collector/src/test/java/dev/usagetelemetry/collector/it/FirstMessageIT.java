@@ -47,7 +47,7 @@ class FirstMessageIT {
     writeServer();
     try (var collector = RunningCollector.start(folder.resolve("data"), option);
         var tab = new Browser(folder).open()) {
-      tab.load(collector.uri("/").toString());
+      tab.load(collector.page());
       assertThat(tab.evaluate("document.body.innerText")).contains("an hour after the start");
 
       var shell =
@@ -70,7 +70,7 @@ class FirstMessageIT {
             .pollInterval(Duration.ofSeconds(1))
             .until(() -> !server.isAlive() || !collector.get("/").contains("There is no data yet"));
         assertThat(folder.resolve("server.log")).content().contains("Sending usage telemetry to");
-        tab.load(collector.uri("/").toString());
+        tab.load(collector.page());
 
         assertThat(tab.evaluate("document.querySelector('%s').innerText".formatted(element)))
             .contains(text);

@@ -72,7 +72,7 @@ class OwnFleetIT {
       proxied.setRequestProperty("X-Forwarded-For", "192.0.2.1");
       assertThat(proxied.getResponseCode())
           .as("through a proxy, without a password")
-          .isEqualTo(403);
+          .isEqualTo(401);
     }
     new Archive(DataFolder.in(data), BUILT_IN)
         .tidy(LocalDate.now(ZoneOffset.UTC).plusDays(1), Period.ofYears(1));

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -20,6 +22,8 @@ final class RunningCollector implements AutoCloseable {
   static final String JAR = System.getProperty("collector.jar", "");
   static final Path TARGET = Path.of(System.getProperty("collector.target", "target"));
 
+  private static final Pattern PASSWORD =
+      Pattern.compile("password until the next start is (\\S+)");
   private static final Pattern LISTENING = Pattern.compile("Listening on https?://[^/]+:(\\d+)/");
 
   /** The optimizing compiler pays off only with many messages. */
@@ -159,8 +163,24 @@ final class RunningCollector implements AutoCloseable {
     }
   }
 
+  /** Returns the random password that the collector has printed, if any. */
+  Optional<String> printedPassword() throws IOException {
+    return PASSWORD.matcher(log()).results().map(found -> found.group(1)).findFirst();
+  }
+
+  /** Returns the page's address for a browser, with the printed password if there is one. */
+  String page() throws IOException {
+    var login = printedPassword().map(password -> "reader:" + password + "@").orElse("");
+    return "http://" + login + "127.0.0.1:" + port + "/";
+  }
+
+  /** Reads a document, with the printed password if there is one. */
   String get(String path) throws IOException {
-    try (var in = uri(path).toURL().openStream()) {
+    var connection = uri(path).toURL().openConnection();
+    printedPassword()
+        .map(password -> Base64.getEncoder().encodeToString(("reader:" + password).getBytes(UTF_8)))
+        .ifPresent(login -> connection.setRequestProperty("Authorization", "Basic " + login));
+    try (var in = connection.getInputStream()) {
       return new String(in.readAllBytes(), UTF_8);
     }
   }
@@ -172,6 +192,14 @@ final class RunningCollector implements AutoCloseable {
 
   String log() throws IOException {
     return Files.readString(log);
+  }
+
+  /** Waits until the collector ends by itself, and returns its exit status. */
+  int awaitExit() throws IOException, InterruptedException {
+    if (!process.waitFor(2, TimeUnit.MINUTES)) {
+      throw new IOException("it does not end: " + log());
+    }
+    return process.exitValue();
   }
 
   /** kill -9. */

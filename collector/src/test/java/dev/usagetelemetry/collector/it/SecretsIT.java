@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.server.Access;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A token that is being changed, and the names of services without a password. */
+/** A token that is being changed, and the password that protects the names of services. */
 @Tag("full")
 class SecretsIT {
 
@@ -43,27 +46,55 @@ class SecretsIT {
   }
 
   @Test
-  void without_a_password_services_are_named_only_at_a_loopback_host() throws Exception {
+  void without_the_variable_only_the_printed_password_opens_the_services() throws Exception {
+    String password;
     try (var collector = RunningCollector.start(data, "--own-fleet")) {
+      password = collector.printedPassword().orElseThrow();
       collector.post(
           "kafka", Nodes.message(UUID.randomUUID()), "Usage-Telemetry-Service", "payroll");
 
-      for (var host : List.of("localhost", "LOCALHOST:8321", "127.0.0.1:80", "[::1]:8321")) {
-        assertThat(get(collector, "/figures.json HTTP/1.1", host)).as(host).contains("payroll");
+      for (var path : List.of("/", "/index.html", "/figures.json", "/figures.txt")) {
+        // A plain proxy_pass of nginx sends exactly this request.
+        assertThat(get(collector, path + " HTTP/1.1", "127.0.0.1:" + collector.port()))
+            .contains(" 401 ", Access.PASSWORD, "printed it at its start")
+            .doesNotContain("payroll", password);
+        assertThat(collector.get(path)).contains("payroll").doesNotContain(password);
       }
-      for (var host :
-          List.of("telemetry.example.com", "127.0.0.1.example.com", "localhost.example.com")) {
-        for (var path : List.of("/", "/figures.json", "/figures.txt")) {
-          assertThat(get(collector, path + " HTTP/1.1", host))
-              .as(host)
-              .contains(" 403 ")
-              .doesNotContain("payroll");
-        }
-        assertThat(get(collector, "/health HTTP/1.1", host)).contains(" 200 ");
+      assertThat(get(collector, "/metrics HTTP/1.1", "localhost")).contains(" 401 ");
+      assertThat(get(collector, "/health HTTP/1.1", "localhost")).contains(" 200 ");
+      assertThat(collector.log()).containsOnlyOnce(password);
+    }
+    try (var collector = RunningCollector.start(data, "--own-fleet")) {
+      assertThat(collector.printedPassword().orElseThrow()).hasSize(32).isNotEqualTo(password);
+    }
+  }
+
+  @Test
+  void a_given_password_is_never_printed_or_replaced() throws Exception {
+    var variables = List.of(Access.PASSWORD + "=s3cret");
+    try (var collector = RunningCollector.start(variables, data, "--own-fleet")) {
+      assertThat(collector.log()).doesNotContain("s3cret", "password");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"store", "intake"})
+  void the_commands_for_kafka_make_a_password_too(String name) throws Exception {
+    try (var mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      var topic = "kafka:127.0.0.1:" + mute.getLocalPort() + "/telemetry";
+      var command = RunningCollector.jar(name, "--own-fleet", "--port=0");
+      command.addAll(
+          name.equals("store")
+              ? List.of("--from", topic, "--data=" + data)
+              : List.of("--to", topic));
+      var collector = RunningCollector.start(new ProcessBuilder(command));
+      try {
+        assertThat(get(collector, "/figures.json HTTP/1.1", "127.0.0.1")).contains(" 401 ");
+        assertThat(get(collector, "/metrics HTTP/1.1", "127.0.0.1")).contains(" 401 ");
+        assertThat(collector.get("/metrics")).contains("telemetry_");
+      } finally {
+        collector.kill();
       }
-      assertThat(get(collector, "/figures.json HTTP/1.0", "127.0.0.1"))
-          .as("nginx's default")
-          .contains(" 403 ");
     }
   }
 

@@ -78,8 +78,7 @@ class SlowBodiesIT {
     var documents = new Documents(store::isUp, metrics);
     collector =
         Collector.start(
-            new Listening(
-                "127.0.0.1", 0, 0, Networks.of(List.of()), null, Access.of(Map.of(), false)),
+            new Listening("127.0.0.1", 0, 0, Networks.of(List.of()), null, Access.of(Map.of())),
             () -> documents,
             new Collector.Receiving(
                 () -> reader, store, metrics, new RecentRefusals(Clock.systemUTC())));

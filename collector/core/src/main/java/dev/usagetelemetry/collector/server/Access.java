@@ -10,13 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param password the readers' password; null if anybody may read
  * @param token the senders' token; null if anybody may send
  * @param oldToken the previous token, which is still accepted during a rotation; null if none
- * @param isOwnFleet whether the page shows the names of services, which must never be public
  */
-public record Access(
-    @Nullable Secret password,
-    @Nullable Secret token,
-    @Nullable Secret oldToken,
-    boolean isOwnFleet) {
+public record Access(@Nullable Secret password, @Nullable Secret token, @Nullable Secret oldToken) {
   public static final String PASSWORD = "COLLECTOR_PAGE_PASSWORD";
   public static final String TOKEN = "COLLECTOR_SENDER_TOKEN";
 
@@ -32,14 +27,18 @@ public record Access(
    * @throws IllegalArgumentException if one is unusable, such as an empty value, a token that is
    *     not ASCII, or a token that equals the password
    */
-  public static Access of(Map<String, String> variables, boolean isOwnFleet) {
+  public static Access of(Map<String, String> variables) {
     var password = read(variables, PASSWORD);
     var token = token(variables, TOKEN, password);
     var oldToken = token(variables, OLD_TOKEN, password);
     if (oldToken != null && token == null) {
       throw new IllegalArgumentException(OLD_TOKEN + " needs the new token in " + TOKEN);
     }
-    return new Access(password.map(Secret::new).orElse(null), token, oldToken, isOwnFleet);
+    return new Access(password.map(Secret::new).orElse(null), token, oldToken);
+  }
+
+  public Access withPassword(String text) {
+    return new Access(new Secret(text), token, oldToken);
   }
 
   private static @Nullable Secret token(

@@ -58,7 +58,9 @@ final class Login {
         routes,
         handler,
         "Basic realm=\"" + REALM + "\", charset=\"UTF-8\"",
-        "this needs the password of the page, under any user name");
+        "this needs the password of the page, under any user name. The password is the value of "
+            + Access.PASSWORD
+            + ", or else the collector has printed it at its start");
   }
 
   /** Creates a login that accepts the bearer token, and also {@code old} unless it is null. */

@@ -60,14 +60,6 @@ final class Routes {
         : Audience.READERS;
   }
 
-  /**
-   * Returns whether the response may contain usage figures, and thus the names of services. That is
-   * assumed for every path but {@code /metrics}.
-   */
-  boolean hasFigures(HttpServerRequest request) {
-    return !path(request).equals("/metrics");
-  }
-
   boolean hasPage() {
     return documents.get().at("/").isPresent();
   }

@@ -17,22 +17,21 @@ class AccessTest {
   @ValueSource(strings = {Access.PASSWORD, Access.TOKEN})
   void an_empty_secret_is_refused(String name) {
     for (var value : List.of("", " \n")) {
-      assertThatThrownBy(() -> Access.of(Map.of(name, value), false))
+      assertThatThrownBy(() -> Access.of(Map.of(name, value)))
           .hasMessageStartingWith(name + " is empty");
     }
   }
 
   @Test
   void a_token_that_would_open_the_page_is_refused_and_not_repeated() {
-    assertThatThrownBy(
-            () -> Access.of(Map.of(Access.PASSWORD, "s3cret", Access.TOKEN, "s3cret\n"), false))
+    assertThatThrownBy(() -> Access.of(Map.of(Access.PASSWORD, "s3cret", Access.TOKEN, "s3cret\n")))
         .hasMessageContaining("must differ")
         .hasMessageNotContaining("s3cret");
   }
 
   @Test
   void the_line_break_of_a_file_is_no_part_of_a_secret() {
-    var access = Access.of(Map.of(Access.PASSWORD, "s3cret\r\n"), false);
+    var access = Access.of(Map.of(Access.PASSWORD, "s3cret\r\n"));
 
     assertThat(List.of("s3cret", "s3cre", "s3crets", "S3cret", ""))
         .filteredOn(access.password()::is)
@@ -66,12 +65,10 @@ class AccessTest {
 
   @Test
   void an_old_token_needs_a_new_one_and_must_not_open_the_page() {
-    assertThatThrownBy(() -> Access.of(Map.of(Access.OLD_TOKEN, "old"), false))
+    assertThatThrownBy(() -> Access.of(Map.of(Access.OLD_TOKEN, "old")))
         .hasMessageContaining("needs the new token");
     assertThatThrownBy(() ->
-            Access.of(
-                Map.of(Access.TOKEN, "new", Access.OLD_TOKEN, "old", Access.PASSWORD, "old"),
-                false))
+            Access.of(Map.of(Access.TOKEN, "new", Access.OLD_TOKEN, "old", Access.PASSWORD, "old")))
         .hasMessageContaining("must differ");
   }
 }
