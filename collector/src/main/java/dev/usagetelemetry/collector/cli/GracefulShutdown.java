@@ -1,12 +1,14 @@
 package dev.usagetelemetry.collector.cli;
 
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a command finish its work before the JVM exits. After SIGTERM, the exit status is 0, because
- * service managers take any other status for a failure. Ctrl+C keeps its usual status.
+ * service managers take any other status for a failure. Ctrl+C keeps its usual status. If the
+ * command's own thread dies, the process ends.
  */
 final class GracefulShutdown implements AutoCloseable {
 
@@ -16,6 +18,7 @@ final class GracefulShutdown implements AutoCloseable {
 
   GracefulShutdown(Runnable action) {
     this.action = action;
+    VitalThreads.watch(Thread.currentThread());
     Runtime.getRuntime().addShutdownHook(new Thread(this::delay));
     handleTermination();
   }

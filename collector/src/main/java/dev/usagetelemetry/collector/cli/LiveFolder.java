@@ -14,6 +14,7 @@ import dev.usagetelemetry.collector.server.Documents;
 import dev.usagetelemetry.collector.store.Archive;
 import dev.usagetelemetry.collector.store.ArchiveMaintenance;
 import dev.usagetelemetry.collector.store.DayWriter;
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ final class LiveFolder {
     ArchiveMaintenance.start(archive, writer, keep);
     var maker =
         inputs.derived(now -> new FiguresMaker(data, now.chosen(), rules.with(now.catalog())));
-    var thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "page"));
+    var thread = Executors.newSingleThreadExecutor(work -> VitalThreads.create("page", work));
     var page =
         new CurrentPage(
             () -> figures(maker.get(), writer), writer::writes, refusals, thread, clock);

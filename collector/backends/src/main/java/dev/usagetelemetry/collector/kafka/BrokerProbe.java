@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.kafka;
 
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class BrokerProbe implements AutoCloseable {
 
   private final Admin admin;
   private final String topic;
-  private final Thread thread = new Thread(this::poll, "broker-probe");
+  private final Thread thread = VitalThreads.create("broker-probe", this::poll);
   private volatile boolean isUp;
 
   private BrokerProbe(ClientSettings settings) {
@@ -34,7 +35,6 @@ final class BrokerProbe implements AutoCloseable {
 
   static BrokerProbe start(ClientSettings settings) {
     var probe = new BrokerProbe(settings);
-    probe.thread.setDaemon(true);
     probe.thread.start();
     return probe;
   }

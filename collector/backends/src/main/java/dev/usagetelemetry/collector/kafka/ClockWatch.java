@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.kafka;
 
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +27,7 @@ final class ClockWatch implements AutoCloseable {
    */
   ClockWatch(Runnable whenSetBack) {
     var first = clockOffset();
-    thread = new Thread(() -> watch(first, whenSetBack), "clock-watch");
-    thread.setDaemon(true);
+    thread = VitalThreads.create("clock-watch", () -> watch(first, whenSetBack));
     thread.start();
   }
 

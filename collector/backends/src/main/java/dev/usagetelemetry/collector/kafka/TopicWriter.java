@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.usagetelemetry.collector.store.Destination;
 import dev.usagetelemetry.collector.store.NotStored;
 import dev.usagetelemetry.collector.store.StoredMessage;
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -69,18 +70,24 @@ public final class TopicWriter implements Destination, AutoCloseable {
   }
 
   private static KafkaProducer<String, String> producer(ClientSettings settings) {
-    return settings.client(
-        Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip"),
-        Map.of(
-            ProducerConfig.ACKS_CONFIG,
-            "all",
-            ProducerConfig.MAX_BLOCK_MS_CONFIG,
-            DELIVERY_TIMEOUT_MILLIS / 2,
-            ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-            DELIVERY_TIMEOUT_MILLIS / 2,
-            ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-            DELIVERY_TIMEOUT_MILLIS),
-        all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
+    var producer =
+        settings.client(
+            Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip"),
+            Map.of(
+                ProducerConfig.ACKS_CONFIG,
+                "all",
+                ProducerConfig.MAX_BLOCK_MS_CONFIG,
+                DELIVERY_TIMEOUT_MILLIS / 2,
+                ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                DELIVERY_TIMEOUT_MILLIS / 2,
+                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
+                DELIVERY_TIMEOUT_MILLIS),
+            all -> new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()));
+    // Kafka only logs the death of the producer's thread, after which no send ever completes.
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith(KafkaProducer.NETWORK_THREAD_PREFIX))
+        .forEach(VitalThreads::watch);
+    return producer;
   }
 
   /**

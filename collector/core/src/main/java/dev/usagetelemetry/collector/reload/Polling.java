@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.reload;
 
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +16,7 @@ public final class Polling {
   private Polling() {}
 
   public static void start(Runnable check) {
-    var thread = new Thread(() -> repeat(check), "reload");
-    thread.setDaemon(true);
-    thread.start();
+    VitalThreads.create("reload", () -> repeat(check)).start();
   }
 
   private static void repeat(Runnable check) {

@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.intake.Intake;
 import dev.usagetelemetry.collector.intake.MessageReader;
 import dev.usagetelemetry.collector.intake.RecentRefusals;
 import dev.usagetelemetry.collector.store.Destination;
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,9 +14,11 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -60,11 +63,23 @@ public final class Collector implements AutoCloseable {
   private final Vertx vertx;
   private final HttpServer server;
   private final @Nullable Intake intake;
+  private volatile boolean isClosing;
 
   private Collector(Vertx vertx, HttpServer server, @Nullable Intake intake) {
     this.vertx = vertx;
     this.server = server;
     this.intake = intake;
+    // Netty catches the error that ends an event loop, and the server then stays deaf for good.
+    var loops = (VertxInternal) vertx;
+    for (var group : List.of(loops.eventLoopGroup(), loops.acceptorEventLoopGroup())) {
+      group.forEach(loop -> loop.terminationFuture().addListener(ended -> endUnlessClosing()));
+    }
+  }
+
+  private void endUnlessClosing() {
+    if (!isClosing) {
+      VitalThreads.end("for HTTP", new IllegalStateException("an event loop has ended"));
+    }
   }
 
   /**
@@ -157,6 +172,7 @@ public final class Collector implements AutoCloseable {
   /** Stops the server, after a grace period for the requests in progress. */
   @Override
   public void close() {
+    isClosing = true;
     await(server.shutdown(SHUTDOWN_GRACE_PERIOD));
     if (intake != null) {
       intake.finish();

@@ -1,5 +1,6 @@
 package dev.usagetelemetry.collector.store;
 
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,9 +23,7 @@ public final class ArchiveMaintenance {
   private ArchiveMaintenance() {}
 
   public static void start(Archive archive, DayWriter store, Period keep) {
-    var thread = new Thread(() -> tidy(archive, store, keep), "tidying");
-    thread.setDaemon(true);
-    thread.start();
+    VitalThreads.create("tidying", () -> tidy(archive, store, keep)).start();
   }
 
   /**
@@ -42,7 +41,7 @@ public final class ArchiveMaintenance {
       while (true) {
         try {
           archive.tidy(LocalDate.now(ZoneOffset.UTC), keep, store);
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | OutOfMemoryError failure) {
           LOG.warn("Cannot pack or remove past days: {}", failure.toString());
         }
         Thread.sleep(pause(Instant.now()).toMillis());

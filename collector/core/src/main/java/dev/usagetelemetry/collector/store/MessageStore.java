@@ -3,6 +3,7 @@ package dev.usagetelemetry.collector.store;
 import dev.usagetelemetry.collector.duckdb.NativeLibrary;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.folder.Disk;
+import dev.usagetelemetry.collector.thread.VitalThreads;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -53,7 +54,7 @@ public final class MessageStore implements Destination, AutoCloseable {
   private final DataFolder data;
   private final Clock clock;
   private final BlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
-  private final Thread thread = new Thread(this::write, "message-store");
+  private final Thread thread = VitalThreads.create("message-store", this::write);
   private final DayWriter writer;
   private volatile boolean isDown;
   private volatile boolean closed;
