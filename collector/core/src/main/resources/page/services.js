@@ -17,8 +17,10 @@
   data.parts.forEach(function (part) {
     part.nameWords = words(part.name);
     part.findings = part.findings.map(function (at) { return data.findings[at]; });
-    part.words = new Set(words(part.findings.map(function (each) { return [each.id, each.aliases, each.artifacts, each.severity]; }).join()));
-    part.pieces = new Set(Array.from(part.words).flatMap(pieces));
+    var names = words(part.findings.map(function (each) { return [each.id, each.artifacts, each.severity]; }).join());
+    // An alias counts only as a whole, because it may name another product, as BIT-solr-2023-44487 does.
+    part.words = new Set(names.concat(words(part.findings.map(function (each) { return each.aliases; }).join())));
+    part.pieces = new Set(Array.from(new Set(names)).flatMap(pieces));
   });
   var rows = Array.from(services.querySelectorAll('tbody tr'), function (element, index) {
     var row = data.rows[index];
@@ -103,7 +105,7 @@
     var count = (found.length || 'Nothing') + ' found' + (severity && ' with the filter "' + severity + '", and ' + (matching.length || 'nothing') + ' without it');
     var isAdvisory = typed.some(Charts.isAdvisory);
     if (matching.length) { return count + (isAdvisory ? '. Others may be affected too: a service is checked only for the parts that its row names.' : ''); }
-    return count + (typed.some(Charts.isVersion) && !isAdvisory ? '. No row names this version.' : '. The search knows whole words and ids, not nicknames. ' + scope);
+    return count + '. The search knows whole words and ids, not nicknames. ' + scope;
   }
 
   function filter() {

@@ -102,6 +102,28 @@ class CatalogTest {
     assertVerdict(catalog(unfixed), "3.5.0", AffectedStatus.AFFECTED);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "5.1, 5.1, CRITICAL, true",
+    "5.1, v5.1, CRITICAL, true",
+    "5.1.1, 5.1, MEDIUM, false",
+    "5.1-BETA-1, 5.1, MEDIUM, false",
+    "5.1.1, 5.2, MEDIUM, true"
+  })
+  void a_short_version_is_affected_if_a_record_lists_it_and_otherwise_stays_in_doubt(
+      String listed, String version, Severity worst, boolean isFullyChecked) throws IOException {
+    var tomcat = "org.apache.tomcat:tomcat-catalina";
+    var critical = Osv.about("CVE-2026-1", "CRITICAL", tomcat, "introduced=5.1 fixed=5.1.3");
+    var medium = Osv.about("CVE-2026-2", "MODERATE", tomcat, "introduced=0 fixed=5.3.0");
+
+    var risk =
+        catalog(listing(critical, listed) + medium)
+            .riskOf(new RunningVersion("tomcat", version), DAY);
+
+    assertThat(risk.advisories().get(0).severity()).isEqualTo(worst);
+    assertThat(risk.isFullyChecked()).isEqualTo(isFullyChecked);
+  }
+
   private static String listing(String entry, String release) {
     return entry.replace("\"ranges\"", "\"versions\": [\"%s\"], \"ranges\"".formatted(release));
   }

@@ -40,8 +40,7 @@ class DeprecatedFeaturesTest {
     var product = product(true);
     product.store(
         LAST.minusDays(13), messages(205, node -> "'configuration':{'webSocketTls':true}"));
-    product.store(
-        LAST,
+    var lastWeek =
         messages(
             205,
             node ->
@@ -49,7 +48,10 @@ class DeprecatedFeaturesTest {
                     .formatted(
                         node < 3 ? 1 : 0,
                         node < 45 ? "Debian" : "Ubuntu",
-                        node < 143 ? ",'configuration':{'webSocketTls':" + (node < 7) + "}" : "")));
+                        node < 143 ? ",'configuration':{'webSocketTls':" + (node < 7) + "}" : ""));
+    for (var ago = 6; ago >= 0; ago--) {
+      product.store(LAST.minusDays(ago), lastWeek);
+    }
 
     var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
 

@@ -246,6 +246,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
             null,
             List.of(),
             List.of(),
+            List.of(),
             List.of());
 
     assertThat(dom(product, COLORS))
@@ -353,6 +354,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         null,
         Counted.SERVERS,
         null,
+        List.of(),
         List.of(),
         List.of(),
         List.of());

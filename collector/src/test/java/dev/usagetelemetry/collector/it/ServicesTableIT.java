@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.duckdb.Rows;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +43,7 @@ class ServicesTableIT {
                 "SHOP-2026-1",
                 """
                 "summary": "Runs <b>code</b>", "database_specific": {"severity": "CRITICAL"},
+                "aliases": ["ZDI-solr-2023-777"],
                 "references": [{"type": "ADVISORY", "url": "javascript:alert(1)"},
                                {"type": "WEB", "url": "https://example.com/1"}]
                 """,
@@ -121,6 +123,8 @@ class ServicesTableIT {
     "log4j 2026, billing",
     "embed, billing payments",
     "12, ''",
+    "solr, ''",
+    "zdi-solr-2023-777, billing",
     "tomcat 11, web"
   })
   void the_search_finds_parts_of_names_and_otherwise_whole_words_and_versions(
@@ -158,12 +162,14 @@ class ServicesTableIT {
   }
 
   @Test
-  void a_miss_names_the_filter_or_the_version_that_has_caused_it() throws Exception {
+  void a_miss_names_the_filter_that_has_caused_it_and_is_no_all_clear() throws Exception {
     tab.load(page + "#services?find=mailer&severity=high");
     tab.expect(STATUS, "Nothing found with the filter \"high\", and 1 without it");
 
-    tab.load(page + "#services?find=java+7");
-    tab.expect(STATUS, "Nothing found. No row names this version.");
+    tab.load(page + "#services?find=Spring+Framework+6.1.11");
+    tab.expect(
+        STATUS,
+        "Nothing found. The search knows whole words and ids, not nicknames. Services may be affected all the same: each is checked only for the parts that its row names as checked.");
   }
 
   @Test
@@ -173,7 +179,7 @@ class ServicesTableIT {
     tab.expect(
         "document.querySelector('.findings')?.innerText.replace(/\\s+/g, ' ').trim()",
         "Log4j 2.14.1: 2.15.0 fixes it"
-            + " critical SHOP-2026-1 Runs <b>code</b> log4j-core fixed in 2.15.0"
+            + " critical SHOP-2026-1 Runs <b>code</b> log4j-core, ZDI-solr-2023-777 fixed in 2.15.0"
             + " Apache Tomcat 9.0.83: 9.0.100 fixes all 2"
             + " high CVE-2026-11 tomcat-embed-core fixed in 9.0.99"
             + " low CVE-2026-12 tomcat-embed-core fixed in 9.0.100");
@@ -225,6 +231,40 @@ class ServicesTableIT {
 
     assertThat(savedRows("service, \"Apache Tomcat\""))
         .contains("[alone, 9.0.83]", "[inside, 10.1.9]");
+  }
+
+  @Test
+  void a_row_and_its_sheet_say_what_a_fix_or_a_short_version_leaves_open(@TempDir Path own)
+      throws Exception {
+    var osv =
+        Osv.about("CVE-2026-21", "CRITICAL", TOMCAT, "introduced=9.0.0 last_affected=9.0.200")
+            + Osv.about("CVE-2026-22", "MODERATE", TOMCAT, "introduced=0 fixed=9.0.90")
+            + Osv.about("CVE-2026-23", "LOW", TOMCAT, "introduced=9.0.0 last_affected=9.0.85")
+            + Osv.about("CVE-2026-24", "CRITICAL", TOMCAT, "introduced=8.5.0 fixed=8.5.3");
+    var advisories = "--advisories=" + Files.writeString(own.resolve("osv.json"), osv);
+    try (var collector = RunningCollector.start(own.resolve("data"), "--own-fleet", advisories)) {
+      for (var service : Map.of("exact", "9.0.83", "short", "8.5").entrySet()) {
+        var message =
+            "{\"version\": \"%s\", \"uptime\": \"01:00:00\", \"environment\": {\"javaVersion\": 17}}"
+                .formatted(service.getValue());
+        collector.post(
+            "tomcat", message.getBytes(UTF_8), "Usage-Telemetry-Service", service.getKey());
+      }
+      tab.load(Files.writeString(own.resolve("index.html"), collector.get("/")).toUri().toString());
+    }
+    tab.evaluate("addEventListener('click', event => event.preventDefault())");
+    tab.click("#services .controls a", "left");
+
+    assertThat(savedRows("service, severity, critical, \"fixed in\", \"not checked\""))
+        .isEqualTo(
+            "[[exact, critical, 1, Apache Tomcat (9.0.90 fixes 2 of 3), null],"
+                + " [short, medium, null, Apache Tomcat 9.0.90, further advisories of Apache Tomcat]]");
+    assertThat(tab.evaluate("services.innerText"))
+        .contains("not checked: further advisories of Apache Tomcat");
+    tab.evaluate("services.querySelector('details').open = true");
+    tab.expect(
+        "[...document.querySelectorAll('.findings li > .soft')].map(each => each.textContent).join()",
+        "no known fix,fixed in 9.0.90,9.0.90 is not affected");
   }
 
   private static String savedRows(String columns) throws Exception {

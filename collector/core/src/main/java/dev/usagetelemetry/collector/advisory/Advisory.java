@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param summary free text, which may be empty
  * @param link the URL of a web page about it; empty if none is known
  * @param ranges the affected versions, as disjoint ranges, oldest first
- * @param otherVersions versions that are listed as affected but cannot be parsed and ordered
+ * @param otherVersions versions that are listed as affected, but that the ranges cannot decide:
+ *     those that cannot be ordered, and those that look shortened, such as 5.1
  * @param unclear the versions that may also be affected, because a record is unreadable for them
  */
 public record Advisory(

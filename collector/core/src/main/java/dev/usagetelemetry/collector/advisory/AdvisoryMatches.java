@@ -15,6 +15,8 @@ public final class AdvisoryMatches {
   private final VersionIndex index;
   private final List<Advisory> affecting = new ArrayList<>();
   private final Map<Severity, BitSet> affected = new EnumMap<>(Severity.class);
+
+  /** The positions of the versions that each advisory either affects or does not affect. */
   private final BitSet certain;
 
   /** Matches the product's advisories against the versions that servers have reported. */
@@ -23,7 +25,7 @@ public final class AdvisoryMatches {
     certain = index.placed();
     certain.andNot(index.touchedBy(advisories.unclear(product)));
     for (var advisory : advisories.of(product).orElse(List.of())) {
-      certain.andNot(index.touchedBy(advisory.ranges()));
+      certain.andNot(index.inDoubtBy(advisory));
       var own = index.affectedBy(advisory);
       if (!own.isEmpty()) {
         affecting.add(advisory);
@@ -54,9 +56,14 @@ public final class AdvisoryMatches {
    * Returns whether a version that was given to the constructor is affected, unaffected or unknown.
    */
   public AffectedStatus verdict(String version) {
-    if (certain.get(index.position(version))) {
-      return AffectedStatus.UNAFFECTED;
+    if (worst(version).isPresent()) {
+      return AffectedStatus.AFFECTED;
     }
-    return worst(version).isPresent() ? AffectedStatus.AFFECTED : AffectedStatus.UNKNOWN;
+    return isFullyChecked(version) ? AffectedStatus.UNAFFECTED : AffectedStatus.UNKNOWN;
+  }
+
+  /** Returns whether no advisory is in doubt for a version, whether or not others affect it. */
+  public boolean isFullyChecked(String version) {
+    return certain.get(index.position(version));
   }
 }

@@ -96,6 +96,7 @@ public record Catalog(@Nullable ReleasedVersions versions, Advisories advisories
     return new NodeRisk.Part(
         part,
         findings.verdict(part.version()),
+        findings.isFullyChecked(part.version()),
         findings.advisories(),
         release.supportOn(day),
         release.supportEnds());

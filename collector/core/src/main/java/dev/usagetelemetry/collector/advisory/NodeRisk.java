@@ -16,10 +16,13 @@ public record NodeRisk(List<Part> parts) {
   /**
    * The advisories that affect one product, component or library on the node, most severe first,
    * and its support status.
+   *
+   * @param isFullyChecked false if further advisories may affect it
    */
   public record Part(
       RunningVersion running,
       AffectedStatus verdict,
+      boolean isFullyChecked,
       List<Advisory> advisories,
       Support support,
       @Nullable LocalDate supportEnds) {}

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -156,6 +157,16 @@ record OsvRecord(
         releases.add(version);
       }
     }
+    // Only short versions are kept by name, because a record may list thousands of others.
+    var usualLength =
+        ranges.stream()
+            .flatMap(range -> Stream.ofNullable(range.introduced()))
+            .mapToInt(PlacedVersion::length)
+            .reduce(3, Math::max);
+    releases.stream()
+        .filter(release ->
+            release.length() < usualLength && release.equals(VersionIndex.numbersOf(release)))
+        .forEach(release -> others.add(VersionIndex.numbersOf(release).toString()));
     if (ranges.isEmpty() && unclear.isEmpty()) {
       unclear.add(VersionRange.ALL);
     }

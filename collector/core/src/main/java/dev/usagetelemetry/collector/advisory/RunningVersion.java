@@ -26,6 +26,9 @@ public record RunningVersion(String id, String version) {
   /** A placeholder for whatever a node or a service reported on a day whose file is unreadable. */
   public static final RunningVersion UNREADABLE = new RunningVersion("unreadable messages", "");
 
+  /** A placeholder for whatever a service would have reported on a day that lacks messages. */
+  public static final RunningVersion MISSING = new RunningVersion("missing messages", "");
+
   /** Returns whether the message has a version for this software, even a placeholder of zeros. */
   public boolean isReported() {
     return !version.isEmpty();

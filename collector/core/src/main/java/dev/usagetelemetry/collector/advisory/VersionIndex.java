@@ -53,14 +53,32 @@ public final class VersionIndex {
     return all;
   }
 
+  /** Returns a version without its prefix and suffix, such as 5.1 for v5.1. */
+  static PlacedVersion numbersOf(PlacedVersion version) {
+    return version.line(version.length());
+  }
+
+  /**
+   * Returns the positions of the versions that an advisory surely affects. A version that looks
+   * shortened needs all of its line in a range, unless a record lists it by name.
+   */
   public BitSet affectedBy(Advisory advisory) {
     var affected = within(advisory.ranges());
-    affected.andNot(splitBy(advisory.ranges()));
+    splitBy(advisory.ranges()).stream()
+        .filter(at -> !advisory.otherVersions().contains(numbersOf(placed.get(at)).toString()))
+        .forEach(affected::clear);
     advisory.otherVersions().stream()
         .mapToInt(this::position)
         .filter(at -> at >= 0)
         .forEach(affected::set);
     return affected;
+  }
+
+  /** Returns the positions of the shortened versions that an advisory may or may not affect. */
+  public BitSet inDoubtBy(Advisory advisory) {
+    var inDoubt = splitBy(advisory.ranges());
+    inDoubt.andNot(affectedBy(advisory));
+    return inDoubt;
   }
 
   /**

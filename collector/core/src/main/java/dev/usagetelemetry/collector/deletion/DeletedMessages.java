@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.store.TopicPosition;
 import dev.usagetelemetry.collector.store.TopicRecord;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,6 +81,21 @@ public final class DeletedMessages {
               TopicPosition.of(parts.get(5), data.deletedMessages())));
     }
     return new DeletedMessages(entries);
+  }
+
+  /**
+   * Returns the days that deletions of a product's messages have named. The list is empty if the
+   * file is damaged, because the page needs these days only to explain a gap.
+   */
+  public static List<LocalDate> days(DataFolder data, String product) {
+    try {
+      return of(DataFolder.lines(data.deletedMessages()), data).entries.stream()
+          .filter(entry -> allows(entry.product(), product) && entry.receipt().isEmpty())
+          .flatMap(entry -> entry.days().stream().map(LocalDate::parse))
+          .toList();
+    } catch (IOException | DateTimeParseException damaged) {
+      return List.of();
+    }
   }
 
   /**

@@ -116,10 +116,15 @@ record PageNotes(List<Note> notes, List<String> above, LocalDate today) {
     return top.stream().filter(words -> !above.contains(words)).distinct().toList();
   }
 
-  List<String> beside(Chart chart) {
+  /**
+   * Returns the notes about a chart's field, and about the earlier thin days that the chart draws.
+   *
+   * @param isNested whether the chart stands in another one, which has the notes about the field
+   */
+  List<String> beside(Chart chart, boolean isNested) {
     var isOverTime = chart.kind() == Chart.Kind.LINE || chart.kind() == Chart.Kind.STACK;
     return words(note ->
-        note.isAbout(chart.id())
+        (!isNested && note.isAbout(chart.id()))
             || (isOverTime && note.cause() == Note.Cause.EARLIER_FEW_MESSAGES));
   }
 

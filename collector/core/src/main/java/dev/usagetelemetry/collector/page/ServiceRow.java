@@ -2,9 +2,9 @@ package dev.usagetelemetry.collector.page;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.usagetelemetry.collector.advisory.AffectedStatus;
 import dev.usagetelemetry.collector.advisory.Severity;
 import dev.usagetelemetry.collector.figures.services.Services;
+import dev.usagetelemetry.collector.figures.services.Services.Check;
 import dev.usagetelemetry.collector.figures.services.Services.Part;
 import dev.usagetelemetry.collector.release.Support;
 import java.time.LocalDate;
@@ -72,7 +72,11 @@ record ServiceRow(
   }
 
   String unchecked() {
-    return names(software(), part -> part.verdict() == AffectedStatus.UNKNOWN);
+    return software()
+        .filter(part -> part.check() != Check.FULL)
+        .map(part -> (part.check() == Check.PARTIAL ? "further advisories of " : "") + part.name())
+        .distinct()
+        .collect(joining(", "));
   }
 
   boolean hasFindings() {
@@ -132,8 +136,7 @@ record ServiceRow(
   }
 
   String checked() {
-    return labeled(
-        "checked: ", names(software(), part -> part.verdict() != AffectedStatus.UNKNOWN));
+    return labeled("checked: ", names(software(), part -> part.check() == Check.FULL));
   }
 
   boolean isSilent() {

@@ -33,8 +33,9 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
   /**
    * One version of a product, a component, a library or Java.
    *
-   * @param target the lowest version without a fixable advisory; empty if none is needed or known
-   * @param fixes says what that version fixes
+   * @param target the lowest version that fixes all its advisories; empty if none is needed or
+   *     known
+   * @param fixes says which version fixes how many of its advisories
    */
   record Part(
       String name, @Nullable String version, String target, String fixes, List<Integer> findings) {}
@@ -98,7 +99,9 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
     return new Part(
         vulnerable.part().name(),
         vulnerable.part().version(),
-        Objects.toString(upgrade.target(), ""),
+        upgrade.findings().stream().allMatch(Upgrade.Finding::isSolved)
+            ? String.valueOf(upgrade.target())
+            : "",
         fixes(upgrade),
         upgrade.findings().stream().map(each -> index(findings, finding(each, upgrade))).toList());
   }
@@ -115,7 +118,7 @@ record ServicesData(List<Finding> findings, List<Part> parts, List<Row> rows) {
 
   private static Finding finding(Upgrade.Finding finding, Upgrade upgrade) {
     var advisory = finding.advisory();
-    var withoutFix = finding.isSolved() ? "not in " + upgrade.target() : "no known fix";
+    var withoutFix = finding.isSolved() ? upgrade.target() + " is not affected" : "no known fix";
     return new Finding(
         advisory.id(),
         advisory.aliases(),

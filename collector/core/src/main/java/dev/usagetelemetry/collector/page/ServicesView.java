@@ -77,7 +77,7 @@ record ServicesView(Services all, Figures figures, List<ServiceRow> rows) {
    * was not checked for advisories. It names no libraries, because those differ between services.
    */
   String scope() {
-    return rows.stream().allMatch(row -> row.checked().isEmpty())
+    return rows.stream().allMatch(row -> row.checked().isEmpty() && !row.hasFindings())
         ? "No service was checked for advisories."
         : "Services may be affected all the same: each is checked only for the parts that its row names as checked.";
   }

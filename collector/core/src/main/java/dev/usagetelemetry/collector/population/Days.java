@@ -13,6 +13,11 @@ public interface Days {
     return List.of();
   }
 
+  /** Returns the days whose messages the command {@code delete} has removed, or some of them. */
+  default List<LocalDate> deleted() {
+    return List.of();
+  }
+
   /** A result row that depends only on the messages of one day, and can be cached for that day. */
   interface Daily {
     LocalDate day();

@@ -147,7 +147,8 @@ public final class Survey {
     return isComplete() && !isEmpty() && unknown.share.isNobody();
   }
 
-  private boolean isComplete() {
+  /** Returns whether no data is missing, although some members may be unknown. */
+  public boolean isComplete() {
     return completeness == Completeness.COMPLETE;
   }
 }

@@ -76,6 +76,7 @@ public final class SyntheticFigures {
             null,
             List.of(),
             List.of(),
+            List.of(),
             List.of());
     return new Figures(
         made,

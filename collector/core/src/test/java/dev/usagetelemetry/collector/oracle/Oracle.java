@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.groupingBy;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
@@ -67,12 +68,23 @@ final class Oracle {
     return product.path("tests").isNull();
   }
 
-  /** Returns whether some of these messages are from a thin day, so that a zero may be unknown. */
+  /** Returns whether the week of these messages has a thin day, so that a zero may be unknown. */
   boolean hasThinDay(List<Message> messages) {
-    return messages.stream()
-        .map(Message::day)
-        .distinct()
-        .anyMatch(day -> thinDays.contains(day.toString()));
+    var days = new TreeSet<>(messages.stream().map(Message::day).toList());
+    if (days.isEmpty()) {
+      return false;
+    }
+    var isLastWeek = days.last().equals(world.lastShown());
+    var from = isLastWeek ? world.today().minusDays(7) : days.last().minusDays(6);
+    var until = isLastWeek ? world.today() : days.last().plusDays(7);
+    return days.stream().anyMatch(this::isThin)
+        || from.datesUntil(until).anyMatch(day -> isThin(day) && world.on(day).isEmpty());
+  }
+
+  /** Returns whether a day that is over has a note, or comes after the last message. */
+  boolean isThin(LocalDate day) {
+    return thinDays.contains(day.toString())
+        || (day.isAfter(world.lastShown()) && day.isBefore(world.today()));
   }
 
   /** Notes an error for the manual, by the kind and the size of the fleet. */
@@ -126,7 +138,7 @@ final class Oracle {
       page = new FirstScreenChecks(oracle).judge(page);
       page = new RiskChecks(oracle).rangesOfStates(page);
       oracle.judgeProduct();
-      new ServiceChecks(world, verdict).judge(published);
+      new ServiceChecks(oracle).judge(published);
       if (oracle.hidesNodes()) {
         verdict.require(figures.path("inventory").isNull(), "an inventory of hidden nodes", world);
       } else {

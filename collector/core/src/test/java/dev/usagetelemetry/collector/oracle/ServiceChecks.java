@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,9 +38,15 @@ final class ServiceChecks {
   /** The messages of the processes that may still run, by their label. */
   private final Map<String, List<Message>> running = new TreeMap<>();
 
-  ServiceChecks(World world, Verdict verdict) {
-    this.world = world;
-    this.verdict = verdict;
+  /** The labels whose processes may have reported only on a thin day. */
+  private final Set<String> mayLackReports = new HashSet<>();
+
+  private final boolean hasThinDay;
+
+  ServiceChecks(Oracle oracle) {
+    this.world = oracle.world;
+    this.verdict = oracle.verdict;
+    this.hasThinDay = oracle.hasThinDay(world.lately(7));
     var latest = new HashMap<List<Long>, Message>();
     world
         .lately(7)
@@ -55,13 +63,24 @@ final class ServiceChecks {
               last.day().equals(world.today())
                   ? last.time()
                   : (last.day().toEpochDay() + 1) * Server.DAY - 1;
+          var day = LocalDate.ofEpochDay((now + 1) / Server.DAY - 1);
+          // A process that is missing only on thin days may still run.
+          var whole =
+              Stream.iterate(day, each -> each.minusDays(1))
+                  .dropWhile(oracle::isThin)
+                  .findFirst()
+                  .orElseThrow();
+          var since = whole.equals(day) ? now + 1 - Server.DAY : whole.toEpochDay() * Server.DAY;
+          if ((label.isEmpty() ? world.last() : day)
+              .datesUntil(world.today())
+              .anyMatch(oracle::isThin)) {
+            mayLackReports.add(label);
+          }
           running.put(
               label,
               all.stream()
                   .filter(each ->
-                      label.isEmpty()
-                          ? !each.day().isBefore(world.last())
-                          : each.time() + Server.DAY > now)
+                      label.isEmpty() ? !each.day().isBefore(world.last()) : each.time() >= since)
                   .toList());
         });
     running.values().removeIf(List::isEmpty);
@@ -90,14 +109,10 @@ final class ServiceChecks {
             Verdict.count(unlabeled, each -> each.day().equals(world.last())),
             Verdict.count(unlabeled, each -> each.day().equals(world.today()))),
         unlabeled.size());
-    answer(
-        services.path("exposed"),
-        labeled.stream().map(ServiceChecks::advisories).toList(),
-        "0",
-        "");
+    answer(services.path("exposed"), labeled.stream().map(this::advisories).toList(), "0", "");
     answer(
         services.path("unsupported"),
-        labeled.stream().map(ServiceChecks::support).toList(),
+        labeled.stream().map(this::support).toList(),
         "supported",
         "unknown");
     var order =
@@ -174,7 +189,11 @@ final class ServiceChecks {
     same(
         "an answer about services",
         cells(shown, "yes no unknown"),
-        (yes == 0 && (unknowns > 0 || others == 0) ? "" : yes) + "|" + others + "|" + unknowns);
+        (yes == 0 && (unknowns > 0 || others == 0 || hasThinDay) ? "" : yes)
+            + "|"
+            + others
+            + "|"
+            + (unknowns == 0 && hasThinDay ? "" : unknowns));
   }
 
   private Stream<String> rows(JsonNode service) {
@@ -246,7 +265,7 @@ final class ServiceChecks {
     return cells(owner.path("risk"), "advisories severity support");
   }
 
-  private static String risk(List<Message> nodes) {
+  private String risk(List<Message> nodes) {
     var worst = affecting(nodes).findFirst().orElse("");
     return String.join(
         "|", advisories(nodes), SEVERITIES.get(WORST_FIRST.indexOf(worst)), support(nodes));
@@ -258,14 +277,17 @@ final class ServiceChecks {
   }
 
   /** Their number; empty if it is unknown. */
-  private static String advisories(List<Message> nodes) {
+  private String advisories(List<Message> nodes) {
     var count = affecting(nodes).count();
-    return count == 0 && nodes.stream().anyMatch(each -> each.exposure().equals("unknown"))
+    return count == 0
+            && nodes.stream()
+                .anyMatch(each ->
+                    each.exposure().equals("unknown") || mayLackReports.contains(each.service()))
         ? ""
         : String.valueOf(count);
   }
 
-  private static String support(List<Message> nodes) {
+  private String support(List<Message> nodes) {
     if (nodes.stream()
         .anyMatch(each ->
             each.version().equals(Releases.OLDEST)
@@ -273,7 +295,11 @@ final class ServiceChecks {
                 || each.number(JAVA) == 8)) {
       return "ended";
     }
-    return nodes.stream().allMatch(each -> each.number(JAVA) == 17 && !each.hasUndatedComponent())
+    return nodes.stream()
+            .allMatch(each ->
+                each.number(JAVA) == 17
+                    && !each.hasUndatedComponent()
+                    && !mayLackReports.contains(each.service()))
         ? "supported"
         : "unknown";
   }

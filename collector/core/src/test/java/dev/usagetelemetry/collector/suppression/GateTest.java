@@ -20,6 +20,7 @@ import dev.usagetelemetry.collector.figures.chart.Export;
 import dev.usagetelemetry.collector.figures.chart.Headline;
 import dev.usagetelemetry.collector.figures.chart.Point;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.days.FleetGaps;
 import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.deprecations.DeprecatedFeature;
 import dev.usagetelemetry.collector.figures.exposure.Exposure;
@@ -162,7 +163,7 @@ class GateTest {
         .resideInAnyPackage(ROOT + ".page", ROOT + ".export", ROOT + ".alert", ROOT + ".query")
         .should()
         .dependOnClassesThat()
-        .belongToAnyOf(Completeness.class, Gaps.class)
+        .belongToAnyOf(Completeness.class, Gaps.class, FleetGaps.class)
         .check(CLASSES);
   }
 

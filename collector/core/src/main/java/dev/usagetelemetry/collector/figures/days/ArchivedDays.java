@@ -32,7 +32,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
   private final NavigableMap<LocalDate, Path> files;
   private final Summaries summaries;
   private final String schema;
-  private final List<LocalDate> gaps;
+  private final Gaps gaps;
 
   /** Creates the reader. {@code files} must not be empty. */
   public ArchivedDays(
@@ -45,7 +45,7 @@ public final class ArchivedDays implements Days, AutoCloseable {
     this.files = files;
     this.summaries = new Summaries(data, product.id(), files);
     this.schema = product.history().fingerprint();
-    this.gaps = gaps.days();
+    this.gaps = gaps;
   }
 
   /** Creates the reader for all readable files of a product, of which there must be one. */
@@ -66,7 +66,12 @@ public final class ArchivedDays implements Days, AutoCloseable {
 
   @Override
   public List<LocalDate> gaps() {
-    return gaps;
+    return gaps.days();
+  }
+
+  @Override
+  public List<LocalDate> deleted() {
+    return gaps.deleted();
   }
 
   @Override

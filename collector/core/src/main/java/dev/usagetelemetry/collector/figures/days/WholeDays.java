@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /**
  * Says which of a product's days are whole, which means neither unreadable nor thin. A day is
  * <em>thin</em> if fewer than half of the usual nodes reported, as during an outage, and chance
- * does not explain that. Where the nodes must not be shown, installations are counted instead.
+ * does not explain that. A day without any message is thin too, even for a few nodes if these have
+ * reported steadily. Where the nodes must not be shown, installations are counted instead.
  */
 public final class WholeDays {
 
@@ -38,6 +39,9 @@ public final class WholeDays {
   /** The share of its nodes that a fleet is expected to keep on its first weekend. */
   private static final double QUIET_WEEKEND = 0.2;
 
+  /** After this many steady reports, chance no longer explains a day without any. */
+  private static final int STEADY_REPORTS = 10;
+
   private final Messages messages;
   private final NavigableMap<LocalDate, Headcount> nodes;
   private final Threshold threshold;
@@ -48,10 +52,14 @@ public final class WholeDays {
     this.nodes = daily.all();
     this.threshold = threshold;
     this.thin =
-        messages.shown().dates().stream()
-            .filter(day -> !messages.isUnreadable(day) && isFarBelowUsual(day, List.of(day)))
-            .filter(day -> !isLastingLoss(day))
-            .collect(toSet());
+        new DaySpan(
+                messages.span().from(),
+                Collections.max(List.of(messages.shown().to(), messages.present())))
+            .dates().stream()
+                .filter(day -> !messages.isUnreadable(day))
+                .filter(day -> isFarBelowUsual(day, List.of(day)) || isUnusuallyEmpty(day))
+                .filter(day -> !isLastingLoss(day))
+                .collect(toSet());
   }
 
   public boolean isWhole(LocalDate day) {
@@ -65,9 +73,13 @@ public final class WholeDays {
         .toList();
   }
 
-  /** Returns the thin days of a span that have messages, and so could pass for whole ones. */
-  public List<LocalDate> partial(DaySpan days) {
-    return thin(days).stream().filter(nodes::containsKey).toList();
+  /**
+   * Returns the thin days of a span whose messages are surely missing. That excludes the first
+   * weekend of a product that has never reported on one, since its servers may all be off then.
+   */
+  public List<LocalDate> lacking(DaySpan days) {
+    var mayBeOff = nodes.keySet().stream().noneMatch(WholeDays::isWeekend);
+    return thin(days).stream().filter(day -> !(mayBeOff && isWeekend(day))).toList();
   }
 
   /** Returns whether any node usually reports on the weekday of this day. */
@@ -101,6 +113,27 @@ public final class WholeDays {
         .filter(isWanted)
         .findFirst()
         .orElse(end);
+  }
+
+  private boolean isUnusuallyEmpty(LocalDate day) {
+    if (nodes.containsKey(day) || !expectsMessages(day)) {
+      return false;
+    }
+    var earlier = before(day);
+    // Looking back for two weeks finds the steady week before an outage that comes and goes.
+    var reported =
+        earlier.stream()
+            .limit(2L * Messages.ACTIVE_DAYS)
+            .map(each -> nodes.containsKey(each) || isWeekend(each))
+            .toList();
+    var steadyWeek = Collections.nCopies(Math.min(Messages.ACTIVE_DAYS, reported.size()), true);
+    return messages.isDeleted(day)
+        || (LongStream.of(sorted(earlier, Headcount::count)).sum() >= STEADY_REPORTS
+            && Collections.indexOfSubList(reported, steadyWeek) >= 0);
+  }
+
+  private static boolean isWeekend(LocalDate day) {
+    return WEEKEND.contains(day.getDayOfWeek());
   }
 
   private boolean isLastingLoss(LocalDate day) {
@@ -146,8 +179,7 @@ public final class WholeDays {
       // In a short history, the median may be a single day with a burst of tests.
       return Math.min(alike[alike.length / 2], all[Math.max(0, all.length - 2)]);
     }
-    return (long)
-        Math.ceil(all[all.length / 2] * (WEEKEND.contains(day.getDayOfWeek()) ? QUIET_WEEKEND : 1));
+    return (long) Math.ceil(all[all.length / 2] * (isWeekend(day) ? QUIET_WEEKEND : 1));
   }
 
   /**

@@ -4,7 +4,7 @@ import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNRECOGNI
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
-import dev.usagetelemetry.collector.figures.days.Gaps;
+import dev.usagetelemetry.collector.figures.days.FleetGaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
@@ -60,11 +60,10 @@ public final class InventoryMaker {
    * Combines the products that reported today, or in the 7 days until the latest finished day of
    * any product. Returns null if there is none.
    *
-   * @param gaps the unreadable days of all products
    * @param completeness incomplete if the nodes of an active product must not be shown
    */
   public @Nullable Inventory make(
-      List<Census> all, LocalDate today, Gaps gaps, Completeness completeness) {
+      List<Census> all, LocalDate today, FleetGaps gaps, Completeness completeness) {
     var day =
         all.stream()
             .map(Census::day)
@@ -89,7 +88,8 @@ public final class InventoryMaker {
         answers(
             current,
             present,
-            completeness.unless(gaps.anySince(day.minusDays(Messages.ACTIVE_DAYS - 1L)))),
+            gaps.completenessSince(day.minusDays(Messages.ACTIVE_DAYS - 1L))
+                .unless(completeness == Completeness.INCOMPLETE)),
         current.stream().flatMap(census -> items(census, present)).sorted(ORDER).toList(),
         java(current, present));
   }

@@ -38,7 +38,8 @@ public final class Watch {
       findings.add(new Finding.Silence(name, last));
     }
     // If messages have arrived again today, yesterday's silence is a loss like any other.
-    var day = messages.today().isPresent() && last.equals(read) ? week.to() : read;
+    var isBack = messages.today().isPresent() && last.equals(read);
+    var day = isBack && !messages.isDeleted(week.to()) ? week.to() : read;
     var earlier = earlier(reporters, day);
     if (week.contains(day) && isLargeEnough(reporters, earlier)) {
       var servers =

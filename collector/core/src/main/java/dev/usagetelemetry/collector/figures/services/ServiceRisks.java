@@ -8,6 +8,7 @@ import dev.usagetelemetry.collector.advisory.NodeRisk;
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.advisory.Upgrade;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.services.Services.Check;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.Support;
 import dev.usagetelemetry.collector.schema.Library;
@@ -58,7 +59,7 @@ final class ServiceRisks {
    * Assesses the risks of one service.
    *
    * @param name its label; null for the nodes without one
-   * @param unseen placeholders for software that only unreadable messages may show
+   * @param unseen placeholders for software that only unreadable or missing messages may show
    */
   Services.Service service(
       @Nullable String name, List<Sighting> running, List<RunningVersion> unseen) {
@@ -163,7 +164,9 @@ final class ServiceRisks {
         part.running().hasVersion() ? policy.shownVersion(id, part.running().version()) : null,
         part.support(),
         part.supportEnds(),
-        part.verdict());
+        part.isFullyChecked()
+            ? Check.FULL
+            : part.advisories().isEmpty() ? Check.NONE : Check.PARTIAL);
   }
 
   private static Services.Part java(NodeRisk.Part part) {
@@ -173,6 +176,6 @@ final class ServiceRisks {
         part.running().isReported() ? part.running().version() : null,
         part.support(),
         part.supportEnds(),
-        AffectedStatus.UNKNOWN);
+        Check.NONE);
   }
 }

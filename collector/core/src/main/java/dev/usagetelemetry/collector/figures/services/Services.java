@@ -101,8 +101,7 @@ public record Services(
    * One piece of software that a service runs: its product, a component, a library or Java.
    *
    * @param version null if the version is unknown
-   * @param verdict whether an advisory affects it; always unknown for Java, because messages lack
-   *     Java's update number
+   * @param check always {@code NONE} for Java, because messages lack Java's update number
    */
   public record Part(
       String id,
@@ -110,7 +109,15 @@ public record Services(
       @Nullable String version,
       Support support,
       @JsonIgnore @Nullable LocalDate supportEnds,
-      @JsonIgnore AffectedStatus verdict) {}
+      @JsonIgnore Check check) {}
+
+  /** How far a part could be checked against the advisories. */
+  public enum Check {
+    FULL,
+    /** Some advisories affect the part, and further ones may. */
+    PARTIAL,
+    NONE
+  }
 
   /**
    * The combined risk of the software that a service runs.

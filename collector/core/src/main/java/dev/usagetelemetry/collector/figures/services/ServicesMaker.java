@@ -3,7 +3,7 @@ package dev.usagetelemetry.collector.figures.services;
 import static java.util.Objects.requireNonNull;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
-import dev.usagetelemetry.collector.figures.days.Gaps;
+import dev.usagetelemetry.collector.figures.days.FleetGaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.population.Messages;
@@ -15,7 +15,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,25 +29,28 @@ public final class ServicesMaker {
 
   private final PublicationPolicy policy;
   private final LocalDate today;
-  private final Gaps gaps;
+  private final FleetGaps gaps;
   private final ServiceRisks risks;
   private final List<Sighting> sightings = new ArrayList<>();
+  private final Map<String, List<LocalDate>> thinByProduct = new HashMap<>();
   private long unread;
 
   /**
    * Creates a maker without any product.
    *
-   * @param gaps the unreadable days of all products, because a service may run any product
+   * @param gaps those of all products, because a service may run any product
    */
-  public ServicesMaker(Products products, PublicationPolicy policy, LocalDate today, Gaps gaps) {
+  public ServicesMaker(
+      Products products, PublicationPolicy policy, LocalDate today, FleetGaps gaps) {
     this.policy = policy;
     this.today = today;
     this.gaps = gaps;
     this.risks = new ServiceRisks(products, policy, today);
   }
 
-  /** Adds the sightings of one product. */
-  public void add(List<Sighting> own) {
+  /** Adds the sightings of one product, and the recent days on which it lacks messages. */
+  public void add(List<Sighting> own, List<LocalDate> thin) {
+    own.forEach(each -> thinByProduct.put(each.product(), thin));
     sightings.addAll(own);
     unread += own.isEmpty() ? 0 : own.get(0).ofProduct() - own.size();
   }
@@ -72,7 +77,7 @@ public final class ServicesMaker {
         byLabel.entrySet().stream().map(each -> service(each.getKey(), each.getValue())).toList();
     var all = new ArrayList<>(labeled);
     if (!unlabeled.isEmpty()) {
-      all.add(risks.service(null, unlabeled, unseenSince(day)));
+      all.add(risks.service(null, unlabeled, unseenSince(day, thinDays(unlabeled))));
     }
     all.sort(Comparator.comparing(Services.Service::risk, ServiceRisks.WORST_FIRST));
     var rows = all.stream().mapToLong(each -> each.stacks().size()).sum();
@@ -90,7 +95,7 @@ public final class ServicesMaker {
   /**
    * Assesses a service by the versions that it still runs. A process reports every 24 hours, so
    * versions are dropped if the service has a report that is at least 24 hours newer, or is from a
-   * later day before today.
+   * later day before today. A thin day drops no versions, because their report may be missing.
    */
   private Services.Service service(String name, List<Sighting> ofService) {
     var latest = Collections.max(ofService, Comparator.comparingLong(Sighting::from));
@@ -98,18 +103,34 @@ public final class ServicesMaker {
         latest.day().isBefore(today)
             ? latest.day().toEpochDay() * Sighting.DAY
             : latest.from() - Sighting.DAY + 1;
+    var thin = thinDays(ofService);
+    var first = LocalDate.ofEpochDay(since / Sighting.DAY);
+    while (thin.contains(first)) {
+      first = first.minusDays(1);
+      since = first.toEpochDay() * Sighting.DAY;
+    }
+    var start = since;
     return risks.service(
         name,
-        ofService.stream().filter(each -> each.until() >= since).toList(),
-        unseenSince(LocalDate.ofEpochDay(since / Sighting.DAY)));
+        ofService.stream().filter(each -> each.until() >= start).toList(),
+        unseenSince(first, thin));
+  }
+
+  private List<LocalDate> thinDays(List<Sighting> some) {
+    return some.stream()
+        .flatMap(each -> thinByProduct.getOrDefault(each.product(), List.of()).stream())
+        .toList();
   }
 
   /**
-   * Returns a placeholder for unknown software if {@code first} or a later day cannot be read. That
-   * day may hold the only report of a running process.
+   * Returns a placeholder for unknown software if {@code first} or a later day is unreadable or
+   * thin. The only report of a running process may be among that day's missing messages.
    */
-  private List<RunningVersion> unseenSince(LocalDate first) {
-    return gaps.anySince(first) ? List.of(RunningVersion.UNREADABLE) : List.of();
+  private List<RunningVersion> unseenSince(LocalDate first, List<LocalDate> thin) {
+    if (gaps.anyUnreadableSince(first)) {
+      return List.of(RunningVersion.UNREADABLE);
+    }
+    return thin.stream().allMatch(first::isAfter) ? List.of() : List.of(RunningVersion.MISSING);
   }
 
   private static List<Services.Service> firstRows(List<Services.Service> all) {

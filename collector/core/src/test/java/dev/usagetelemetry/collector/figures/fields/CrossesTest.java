@@ -64,7 +64,31 @@ class CrossesTest {
     assertThat(crosses(1, "another")).isEmpty();
   }
 
+  @Test
+  void each_table_that_is_missing_has_a_sentence_with_the_reason() throws Exception {
+    assertThat(made(1, "version").omissions())
+        .containsExactly(
+            "There is no table \"Version by version\", because both are the same field.",
+            "There is no table \"Version by Java version\", because no active node reports the Java version.",
+            "There is no table \"Version by environment\", because no active node reports the environment.",
+            "There is no table \"Version by size of the cluster\", because no active node reports the size of the cluster.");
+    assertThat(made(1, "another").omissions())
+        .containsExactly(
+            "There is no table of another, because no active node has a single value of that field.");
+  }
+
+  @Test
+  void a_public_page_does_not_tell_whether_a_few_nodes_or_none_report_a_field() throws Exception {
+    assertThat(made(20, "flag").omissions())
+        .hasSize(3)
+        .allMatch(each -> each.contains("too few installations"));
+  }
+
   private List<Chart> crosses(int minGroup, String field) throws SQLException {
+    return made(minGroup, field).charts();
+  }
+
+  private Crosses made(int minGroup, String field) throws SQLException {
     try (var connection = DuckDb.inMemory(folder)) {
       var nodes =
           Relation.of(
@@ -72,7 +96,7 @@ class CrossesTest {
               "SELECT i < 55 AS flag, if(i < 50, 2, 1) AS version, NULL::INTEGER AS _slot, 1 AS _share FROM range(100) t(i)");
       var divisions = List.of(VERSION, FLAG);
       var policy = Policies.of(new Threshold(minGroup), List.of(field), false);
-      return new Crosses(policy, divisions, nodes).charts();
+      return new Crosses(policy, divisions, nodes);
     }
   }
 }

@@ -36,7 +36,7 @@ class ServiceAlertsTest {
             .sorted(Advisory.MOST_SEVERE_FIRST)
             .toList();
     var part =
-        new Services.Part("shop", "Shop", "1.0.0", Support.SUPPORTED, DAY, AffectedStatus.AFFECTED);
+        new Services.Part("shop", "Shop", "1.0.0", Support.SUPPORTED, DAY, Services.Check.FULL);
     var risk =
         new Services.Risk(
             figure(60),
