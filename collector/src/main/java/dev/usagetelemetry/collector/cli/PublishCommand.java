@@ -136,7 +136,7 @@ final class PublishCommand implements Callable<Integer> {
   private static String whyEmpty(PublicationPolicy policy) {
     return policy.threshold().hidesNothing()
         ? "no message was read. For your own product, give --schema"
-        : "no product has had %s active installations (--min-group) on days that are over in UTC"
+        : "no product has had %s installations (--min-group) on one day that is over in UTC"
             .formatted(policy.threshold().minGroup());
   }
 
