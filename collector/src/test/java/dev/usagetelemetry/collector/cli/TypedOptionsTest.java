@@ -91,7 +91,7 @@ class TypedOptionsTest {
     var schema = "--schema=shop=target/classes/schemas/tomcat.json";
 
     assertThat(refusal(0, "publish", "--data=" + data, "--to=" + to, schema))
-        .contains("the page is empty: no product has had 20 active installations");
+        .contains("the page is empty: no product has had 20 installations");
     assertThat(to.resolve("what-we-collect/shop.html")).content().contains("webApplications");
   }
 
