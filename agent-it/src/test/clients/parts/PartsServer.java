@@ -37,6 +37,9 @@ public class PartsServer {
 
   public interface Pool {
     boolean SHARED = announce("Pool");
+    String VERSION = "2.4.1";
+    int LIMIT = 8;
+    int IDLE = Integer.parseInt("4");
 
     int size();
   }

@@ -23,12 +23,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("any-jdk")
 class UninitializedClassesIT {
 
+  /** These fields need no initializer: an interface's method, and two compile-time constants. */
+  private static final String POOL = "\"poolSize\":5,\"poolVersion\":\"2.4.1\",\"poolLimit\":8";
+
   private static final Outcome ALL_PARTS =
       new Outcome(
-          "{\"hasMailer\":true,\"mailCount\":2,\"cacheSize\":3,\"isFast\":true,\"poolSize\":5}",
+          "{\"hasMailer\":true,\"mailCount\":2,\"cacheSize\":3,\"isFast\":true,"
+              + POOL
+              + ",\"idleCount\":4}",
           List.of("Mailer", "Cache", "Mode", "Pool", "Logging"));
   private static final Outcome ONLY_LOADED =
-      new Outcome("{\"hasMailer\":true,\"poolSize\":5}", List.of());
+      new Outcome("{\"hasMailer\":true," + POOL + "}", List.of());
 
   @TempDir static Path build;
   @TempDir Path directory;
