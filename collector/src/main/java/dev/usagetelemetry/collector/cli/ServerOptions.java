@@ -48,12 +48,13 @@ final class ServerOptions {
    */
   Listening listening(int port, int perAddress, boolean isOwnFleet) {
     var access = Access.of(System.getenv());
-    if (isOwnFleet && access.password() == null) {
+    var lacksPassword = isOwnFleet && access.password() == null;
+    if (lacksPassword) {
       randomPassword = UUID.randomUUID().toString().replace("-", "");
       access = access.withPassword(randomPassword);
     }
     var listening = new Listening(bind, port, perAddress, Networks.of(proxies), keyStore, access);
-    if (randomPassword != null && !listening.isLoopback()) {
+    if (lacksPassword && !listening.isLoopback()) {
       throw new IllegalArgumentException(
           "with --own-fleet, a collector that other machines can reach needs " + Access.PASSWORD);
     }

@@ -167,6 +167,16 @@ class MissingDaysTest {
   }
 
   @Test
+  void one_server_on_an_earlier_saturday_does_not_make_an_empty_weekend_an_outage()
+      throws Exception {
+    store(16, ago -> ago == 13 ? 1 : FRIDAY.minusDays(ago).getDayOfWeek().getValue() > 5 ? 0 : 40);
+
+    assertThat(outputs(FRIDAY))
+        .contains(ALL_CLEARS)
+        .doesNotContain("than usual arrived on 2026-11-22");
+  }
+
+  @Test
   void a_few_servers_that_skip_days_now_and_then_stay_clear() throws Exception {
     store(11, ago -> ago == 10 || ago == 8 || ago == 3 ? 0 : 2);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.JobMq;
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.advisory.Osv;
+import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.page.Page;
@@ -59,6 +60,16 @@ class ReplacedServersTest {
         .contains("3 other short-lived or replaced installations with a known vulnerability")
         .contains("TLS To be removed in 9.0. In use 3 of 5 installations")
         .doesNotContain("No installation has a known vulnerability");
+    assertThat(FigureMetrics.text(figures))
+        .containsPattern("usage_telemetry_exposure.*state=\"unaffected\".* 5\n")
+        .doesNotContainPattern("(state=\"affected\"|\"exposed\",answer=\"yes\").* 0\n");
+  }
+
+  @Test
+  void servers_that_never_restart_and_report_every_seventh_day_all_count() throws Exception {
+    store(14, 1, ago -> each(3, at -> server(10 * (ago % 7) + at, 30 - ago, FIXED)));
+
+    assertThat(headlines(figures())).containsExactly("installations 21");
   }
 
   @Test

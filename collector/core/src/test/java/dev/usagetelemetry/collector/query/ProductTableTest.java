@@ -49,6 +49,15 @@ class ProductTableTest {
         .doesNotContain("  active ");
   }
 
+  @Test
+  void a_query_that_reads_neither_column_still_finds_the_table() throws Exception {
+    var product = JobMq.in(folder, JobMq.withStoredKeys());
+    product.store(JobMq.TODAY.minusDays(1), List.of(server(1, 0, 0)));
+
+    assertThat(product.ask("SHOW TABLES", 1).rows()).contains(List.of("job-mq"));
+    assertThat(product.ask("SELECT * FROM \"job-mq\"", 1).columns()).contains("active");
+  }
+
   private static String server(int node, int stomp, int mqtt) {
     return """
     {"version": "1.0", "uptime": "9.01:00:00", "countedFor": "1.00:00:00",

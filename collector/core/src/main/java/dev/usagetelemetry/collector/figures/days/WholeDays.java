@@ -120,6 +120,12 @@ public final class WholeDays {
       return false;
     }
     var earlier = before(day);
+    var weekends = earlier.stream().filter(WholeDays::isWeekend).toList();
+    var isOffOnWeekends =
+        2 * weekends.stream().filter(nodes::containsKey).count() <= weekends.size();
+    if (isWeekend(day) && isOffOnWeekends) {
+      return messages.isDeleted(day);
+    }
     // Looking back for two weeks finds the steady week before an outage that comes and goes.
     var reported =
         earlier.stream()
