@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Folders in which the agent cannot store a key. Messages still leave, with ids of the process. */
 class KeyFaultsIT extends Family {
 
   private static final String NOT_STORED =
       "Usage telemetry: ids change at each start, since the key's file beans-telemetry-key.txt ";
+  private static final String FOLDER =
+      Pattern.quote(". Its folder is the value of property('home')");
 
   KeyFaultsIT() {
     super("KEYS");
@@ -43,7 +46,7 @@ class KeyFaultsIT extends Family {
         .on(Host.SMALL)
         .with("profiles", KeyFaultsIT::profile)
         .withProperty("home", folder -> folder.resolve("home"))
-        .expect(ExpectedOutput.sends().saying(NOT_STORED + problem));
+        .expect(ExpectedOutput.sends().saying(NOT_STORED + problem + FOLDER));
   }
 
   private static Path profile(Path folder) throws IOException {

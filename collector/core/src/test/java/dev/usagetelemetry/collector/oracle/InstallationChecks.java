@@ -25,7 +25,7 @@ final class InstallationChecks {
     this.oracle = oracle;
     this.world = oracle.world;
     this.verdict = oracle.verdict;
-    this.isShortLived = world.isShortLived(world.last());
+    this.isShortLived = oracle.isShortLived;
   }
 
   /** Together with the short-lived ones, they are all that are active. */
