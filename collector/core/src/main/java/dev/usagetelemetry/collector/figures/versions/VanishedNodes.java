@@ -1,6 +1,9 @@
 package dev.usagetelemetry.collector.figures.versions;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 
 import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.duckdb.Records;
@@ -10,18 +13,19 @@ import dev.usagetelemetry.collector.suppression.Headcount;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds releases after which unusually many nodes stop reporting. A log-rank test compares each
  * day's nodes on a version with all others, so that neither an outage nor a wave of upgrades counts
  * against a release. A node is weighted by its share of an installation, because a cluster's nodes
- * leave together. Only a node whose id is known to last counts against a version, because another
- * may just have been replaced.
+ * leave together. A node whose id is not known to last may just have been replaced. So it counts
+ * against a version only if too few new ids have appeared to explain half of that version's loss.
  */
 public final class VanishedNodes {
 
@@ -52,6 +56,9 @@ public final class VanishedNodes {
       GROUP BY 1, 2, 3
       """;
 
+  /** An SQL condition for an id's first message, unless all ids may be new on that day. */
+  private static final String IS_NEWCOMER = "_began AND day = _first_day AND day > DATE '%s'";
+
   /**
    * A group of nodes that reported on one day.
    *
@@ -76,25 +83,35 @@ public final class VanishedNodes {
     if (!days.hasLastingIds()) {
       return List.of();
     }
-    var everybody = new HashMap<LocalDate, Nodes>();
-    var byVersion = new TreeMap<String, Map<LocalDate, Nodes>>();
+    var rows = new ArrayList<Running>();
+    var newcomers = 0L;
     for (var ids : days.span().last(DAYS).byIds()) {
       var messages = days.during(ids);
       var sql = SQL.formatted(DuckDb.quoteLiteral(ids.to()), DAYS_UNTIL_GONE, messages);
-      for (var row : Records.of(Running.class, messages.derive(sql))) {
-        everybody.merge(row.day(), row.nodes(), Nodes::plus);
-        if (row.idLasts()) {
-          byVersion
-              .computeIfAbsent(versions.nameOf(row.version()), _ -> new HashMap<>())
-              .merge(row.day(), row.nodes(), Nodes::plus);
-        }
+      rows.addAll(Records.of(Running.class, messages.derive(sql)));
+      if (days.hasStoredKeys()) {
+        newcomers += messages.where(IS_NEWCOMER.formatted(ids.from())).count();
       }
     }
+    var everybody = byDay(rows.stream());
+    var byVersion =
+        rows.stream()
+            .collect(groupingBy(row -> versions.nameOf(row.version()), TreeMap::new, toList()));
     byVersion.remove(Grouping.OTHER);
     var ofDays = threshold.since(days.span().last(DAYS).from());
-    return byVersion.entrySet().stream()
-        .flatMap(each -> sentence(each.getKey(), each.getValue(), everybody, ofDays).stream())
-        .toList();
+    var sentences = new ArrayList<String>();
+    for (var version : byVersion.entrySet()) {
+      var own = version.getValue();
+      var gone = own.stream().mapToLong(row -> row.nodes().gone().count()).sum();
+      var mayBeReplaced = 2 * newcomers >= gone;
+      var judged = byDay(own.stream().filter(row -> row.idLasts() || !mayBeReplaced));
+      sentence(version.getKey(), judged, everybody, ofDays).ifPresent(sentences::add);
+    }
+    return List.copyOf(sentences);
+  }
+
+  private static Map<LocalDate, Nodes> byDay(Stream<Running> rows) {
+    return rows.collect(toMap(Running::day, Running::nodes, Nodes::plus));
   }
 
   private static Optional<String> sentence(
