@@ -143,6 +143,11 @@ public final class Survey {
     return new Survey(no, unknown, yes, completeness);
   }
 
+  /** Returns these counts, marked as incomplete if they may lack a member with the property. */
+  public Survey incompleteIf(boolean mayLackMembers) {
+    return new Survey(yes, unknown, no, completeness.unless(mayLackMembers));
+  }
+
   private boolean isConclusive() {
     return isComplete() && !isEmpty() && unknown.share.isNobody();
   }

@@ -8,6 +8,8 @@ import dev.usagetelemetry.collector.advisory.Osv;
 import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Row;
+import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the page says about servers with stored keys that others may have replaced. */
 @Tag("full")
@@ -28,13 +32,19 @@ class ReplacedServersTest {
 
   private static final String VULNERABLE = "1.0";
   private static final String FIXED = "1.1";
+  private static final String SETUP =
+      "\"environment\": {\"javaVersion\": %s}, \"configuration\": {\"insecure\": %s}";
 
   @TempDir Path folder;
   private JobMq product;
 
   @BeforeEach
   void open() throws Exception {
-    product = JobMq.in(folder, JobMq.withStoredKeys());
+    var schema = JobMq.withStoredKeys();
+    var settings = schema.withObject("/properties/configuration/properties");
+    settings.putObject("insecure").put("type", "boolean");
+    settings.putObject("clusterSize").put("type", "integer");
+    product = JobMq.in(folder, schema);
   }
 
   /** Three servers are vulnerable and use a deprecated setting. They leave on three days. */
@@ -63,6 +73,68 @@ class ReplacedServersTest {
     assertThat(FigureMetrics.text(figures))
         .containsPattern("usage_telemetry_exposure.*state=\"unaffected\".* 5\n")
         .doesNotContainPattern("(state=\"affected\"|\"exposed\",answer=\"yes\").* 0\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INSECURE,         1.1, 21, true",
+    "UNSUPPORTED,      1.0, 21, false",
+    "UNSUPPORTED_JAVA, 1.1,  9, false"
+  })
+  void a_risk_that_only_a_replaced_server_has_is_unknown_and_the_other_risks_stay_zero(
+      Question risk, String version, int java, boolean insecure) throws Exception {
+    IntFunction<String> setUp =
+        key -> key == 0 ? SETUP.formatted(java, insecure) : SETUP.formatted(21, false);
+    store(
+        7,
+        4,
+        ago -> each(5, key -> server(key, 30 - ago, key == 0 ? version : FIXED, setUp.apply(key))));
+    store(
+        3,
+        1,
+        ago ->
+            each(
+                5, at -> server(at + 1, at == 4 ? 3 - ago : 30 - ago, FIXED, setUp.apply(at + 1))));
+    var lists = List.of(supportEnds("job-mq", "1.0", "1.1"), supportEnds("java", "9", "21"));
+
+    var figures =
+        product.figures(
+            Policies.of(new Threshold(1), lists, product.products(), List.of(), false),
+            JobMq.TODAY);
+
+    assertThat(figures.inventory().answers())
+        .hasSize(3)
+        .allSatisfy(each ->
+            assertThat(String.valueOf(each.yes()))
+                .isEqualTo(each.question() == risk ? "null" : "0"));
+    var row = figures.fleet().rows().getFirst();
+    assertThat(row.figure(4) == null).as("insecure is empty").isEqualTo(insecure);
+    assertThat(row.figure(8) == null)
+        .as("support is empty")
+        .isEqualTo(risk == Question.UNSUPPORTED);
+    assertThat(figures.inventory().versions().getFirst().insecure() == null).isEqualTo(insecure);
+  }
+
+  /** Each of 30 clusters of three nodes has the deprecated setting on one node. */
+  @Test
+  void a_hidden_number_of_users_is_not_exact_if_their_clusters_are_unknown() throws Exception {
+    IntFunction<String> setUp =
+        key ->
+            "\"configuration\": {\"clusterSize\": 3, \"webSocketTls\": %s}".formatted(key % 3 == 0);
+    store(7, 1, ago -> each(90, key -> server(key, 30 - ago, FIXED, setUp.apply(key))));
+
+    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
+
+    var week =
+        figures.products().getFirst().deprecations().stream()
+            .filter(each -> each.feature().endsWith("webSocketTls"))
+            .map(each -> each.periods().getFirst());
+    assertThat(week)
+        .singleElement()
+        .satisfies(each -> {
+          assertThat(each.use().fewerThan()).hasToString("20");
+          assertThat(each.bound()).isEqualTo(Bound.LOWER);
+        });
   }
 
   @Test
@@ -114,7 +186,7 @@ class ReplacedServersTest {
     var figures = figures();
 
     assertThat(figures.products().get(0).changes()).isEmpty();
-    assertThat(figures.fleet().rows().get(0).texts().get(6)).isEqualTo("0");
+    assertThat(figures.fleet().rows().get(0).figure(6)).as("stopped reporting").isNull();
   }
 
   @Test
@@ -135,6 +207,29 @@ class ReplacedServersTest {
             each -> each.startsWith("About 60 nodes were never seen again after version 1.1"));
   }
 
+  @Test
+  void servers_that_nothing_replaces_have_vanished_although_they_were_never_upgraded()
+      throws Exception {
+    store(
+        12,
+        1,
+        ago ->
+            each(ago > 9 ? 200 : 140, at -> server(at, 30 - ago, at < 100 ? FIXED : VULNERABLE)));
+
+    assertThat(figures().products().getFirst().changes())
+        .anyMatch(
+            each -> each.startsWith("About 60 nodes were never seen again after version 1.0"));
+  }
+
+  private Path supportEnds(String subject, String ended, String supported) throws Exception {
+    return Files.writeString(
+        Files.createDirectories(folder.resolve("support")).resolve(subject + ".json"),
+        """
+        [{"cycle": "%s", "eol": "2020-01-01"}, {"cycle": "%s", "eol": "2099-01-01"}]
+        """
+            .formatted(ended, supported));
+  }
+
   private void store(int firstAgo, int lastAgo, IntFunction<List<String>> ofDay) throws Exception {
     for (var ago = firstAgo; ago >= lastAgo; ago--) {
       product.store(JobMq.TODAY.minusDays(ago), ofDay.apply(ago));
@@ -153,15 +248,19 @@ class ReplacedServersTest {
 
   /** Only the vulnerable version has the deprecated setting. */
   private static String server(int key, int daysUp, String version) {
+    var setting = "\"configuration\": {\"webSocketTls\": %s}";
+    return server(key, daysUp, version, setting.formatted(version.equals(VULNERABLE)));
+  }
+
+  private static String server(int key, int daysUp, String version, String sections) {
     return """
-    {"version": "%s", "uptime": "%s01:00:00", "cluster": {"nodeId": "%s"},
-     "configuration": {"webSocketTls": %s}}
+    {"version": "%s", "uptime": "%s01:00:00", "cluster": {"nodeId": "%s"}, %s}
     """
         .formatted(
             version,
             daysUp == 0 ? "" : daysUp + ".",
             new UUID(0x8000, Long.MIN_VALUE + key),
-            version.equals(VULNERABLE));
+            sections);
   }
 
   private Figures figures() throws Exception {

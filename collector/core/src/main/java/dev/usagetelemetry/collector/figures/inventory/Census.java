@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
@@ -34,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * The active nodes of one product, as the input of the {@link Inventory}. Each of the three lists
  * contains every node once, grouped at least by the property in its name.
  *
+ * @param replaced the week's other nodes with stored keys. They are taken for replaced, but may
+ *     still run
  * @param withComponents the counts for the risks that also depend on components, which the lists
  *     cannot give
  */
@@ -44,6 +45,7 @@ public record Census(
     List<Alike> byVersion,
     List<Alike> byJava,
     List<Alike> bySecurity,
+    List<Alike> replaced,
     Map<Inventory.Question, Survey> withComponents,
     Completeness completeness) {
 
@@ -105,8 +107,10 @@ public record Census(
   public static Census ofCharts(
       Reporters reporters,
       LocalDate day,
+      Products products,
       List<Division> shown,
-      Map<Inventory.Question, Survey> withComponents) {
+      Map<Inventory.Question, Survey> withComponents)
+      throws SQLException {
     var versions = bars(reporters, shown.getFirst());
     var byField = new HashMap<String, List<Alike>>();
     shown.stream()
@@ -119,6 +123,7 @@ public record Census(
         versions,
         byField.getOrDefault(JAVA, versions),
         byField.getOrDefault(INSECURE, versions),
+        replaced(reporters, products),
         withComponents,
         reporters.completeness());
   }
@@ -167,30 +172,11 @@ public record Census(
       Products products,
       Map<Inventory.Question, Survey> withComponents)
       throws SQLException {
-    var product = reporters.product();
     var policy = reporters.policy();
     var nodes = reporters.active().nodes();
-
-    var all = new ArrayList<Alike>();
-    var rest = nodes.count();
-    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MAX_COMBINATIONS;
-    for (var row :
-        Records.of(Combination.class, nodes, columns(reporters, nodes) + ", count(*)", clauses)) {
-      var count = requireNonNull(policy.threshold().count(row.nodes()));
-      rest -= row.nodes();
-      var components = row.components().all(product.id(), products);
-      all.add(
-          new Alike(
-              row.version() == null ? UNKNOWN : policy.shownVersion(product.id(), row.version()),
-              row.java() == null ? UNKNOWN : DayFields.plausible(row.java()),
-              flag(row.insecure()),
-              components,
-              components.contains(RunningVersion.UNREADABLE),
-              false,
-              count,
-              CountRange.exact(count)));
-    }
-    var others = policy.threshold().nonZeroCount(rest);
+    var all = new ArrayList<>(read(reporters, products, nodes));
+    var listed = all.stream().mapToLong(each -> each.nodes().number().longValue()).sum();
+    var others = policy.threshold().nonZeroCount(nodes.count() - listed);
     if (others != null) {
       var range = CountRange.exact(others);
       all.add(
@@ -198,7 +184,47 @@ public record Census(
               Grouping.OTHER, UNKNOWN, Ternary.UNKNOWN, List.of(), false, false, others, range));
     }
     var total = policy.threshold().total(all.stream().map(Alike::nodes).toList());
-    return new Census(product, day, total, all, all, all, withComponents, reporters.completeness());
+    return new Census(
+        reporters.product(),
+        day,
+        total,
+        all,
+        all,
+        all,
+        replaced(reporters, products),
+        withComponents,
+        reporters.completeness());
+  }
+
+  private static List<Alike> replaced(Reporters reporters, Products products) throws SQLException {
+    return reporters.messages().hasStoredKeys()
+        ? read(reporters, products, reporters.active().uncounted())
+        : List.of();
+  }
+
+  private static List<Alike> read(Reporters reporters, Products products, Relation nodes)
+      throws SQLException {
+    var id = reporters.product().id();
+    var policy = reporters.policy();
+    var all = new ArrayList<Alike>();
+    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MAX_COMBINATIONS;
+    for (var row :
+        Records.of(Combination.class, nodes, columns(reporters, nodes) + ", count(*)", clauses)) {
+      var shown = policy.threshold().count(row.nodes());
+      var count = requireNonNullElse(shown, policy.threshold().limit());
+      var components = row.components().all(id, products);
+      all.add(
+          new Alike(
+              row.version() == null ? UNKNOWN : policy.shownVersion(id, row.version()),
+              row.java() == null ? UNKNOWN : DayFields.plausible(row.java()),
+              flag(row.insecure()),
+              components,
+              components.contains(RunningVersion.UNREADABLE),
+              shown == null,
+              count,
+              CountRange.exact(count)));
+    }
+    return all;
   }
 
   private static String columns(Reporters reporters, Relation nodes) throws SQLException {

@@ -153,18 +153,21 @@ public final class InventoryMaker {
           .distinct()
           .forEach(place -> places.computeIfAbsent(place, _ -> new ArrayList<>()).add(alike));
     }
+    var mayLackInsecure = !answers.to(Question.INSECURE, census, day).isComplete();
     return places.entrySet().stream()
-        .map(each -> item(census, each.getKey(), each.getValue(), day));
+        .map(each -> {
+          var security = census.survey(each.getValue(), Alike::insecure);
+          return item(each.getKey(), each.getValue(), security.incompleteIf(mayLackInsecure), day);
+        });
   }
 
   private String shownVersion(RunningVersion part) {
     return part.hasVersion() ? policy.shownVersion(part.id(), part.version()) : Inventory.UNKNOWN;
   }
 
-  private Item item(Census census, Place place, List<Alike> nodes, LocalDate day) {
+  private Item item(Place place, List<Alike> nodes, Survey security, LocalDate day) {
     var hidesNothing = policy.threshold().hidesNothing();
-    var security =
-        hidesNothing && place.inside() == null ? census.survey(nodes, Alike::insecure) : null;
+    var hasSecurity = hidesNothing && place.inside() == null;
     var release = policy.release(place.product(), place.version());
     return new Item(
         Library.shortId(place.product()),
@@ -173,8 +176,8 @@ public final class InventoryMaker {
         place.version(),
         hidesNothing ? place.java() : null,
         total(nodes),
-        security == null ? null : security.yes().count(),
-        security == null ? null : security.unknown().count(),
+        hasSecurity ? security.yes().count() : null,
+        hasSecurity ? security.unknown().count() : null,
         release.supportOn(day),
         release.supportEnds(),
         range(nodes));

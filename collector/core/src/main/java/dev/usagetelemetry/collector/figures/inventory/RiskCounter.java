@@ -1,5 +1,8 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
+import static java.util.Objects.requireNonNullElseGet;
+
+import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
@@ -8,6 +11,7 @@ import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Counts a product's nodes that have a risk (such as being insecure), lack it, or cannot be
@@ -23,31 +27,51 @@ public final class RiskCounter {
 
   /**
    * Counts a product's nodes that have a risk, lack it, or cannot be checked. Unless the census
-   * already has these counts, support is judged as of {@code day}.
+   * already has these counts, support is judged as of {@code day}. If only a replaced server has
+   * the risk, the count is incomplete, so that it does not read as zero.
    */
   Survey to(Question question, Census census, LocalDate day) {
-    var known = census.withComponents().get(question);
-    if (known != null) {
-      return known;
-    }
-    var id = census.product().id();
+    Function<Alike, Ternary> hasRisk = each -> answer(question, census.product().id(), each, day);
+    var active =
+        requireNonNullElseGet(
+            census.withComponents().get(question),
+            () -> census.survey(asked(question, census, day), hasRisk));
+    return active.incompleteIf(
+        active.isAllClear()
+            && census.replaced().stream().map(hasRisk).anyMatch(Ternary.YES::equals));
+  }
+
+  private List<Alike> asked(Question question, Census census, LocalDate day) {
     return switch (question) {
-      case EXPOSED -> Survey.sum(List.of(), census.completeness());
-      case INSECURE -> census.survey(census.bySecurity(), Alike::insecure);
-      case UNSUPPORTED ->
-          census.survey(census.byVersion(), each -> hasEnded(id, each.version(), day));
-      case UNSUPPORTED_JAVA ->
-          census.survey(census.byJava(), each -> hasEnded(ReleasedVersions.JAVA, each.java(), day));
+      case EXPOSED -> List.of();
+      case INSECURE -> census.bySecurity();
+      case UNSUPPORTED -> census.byVersion();
+      case UNSUPPORTED_JAVA -> census.byJava();
       case UNSUPPORTED_COMPONENT ->
-          census.survey(
-              census.byVersion().stream().filter(each -> hasJudgedComponent(each, day)).toList(),
-              each -> policy.catalog().supportOf(each.components(), day).hasEnded());
+          census.byVersion().stream().filter(each -> hasJudgedComponent(each, day)).toList();
+    };
+  }
+
+  private Ternary answer(Question question, String product, Alike nodes, LocalDate day) {
+    return switch (question) {
+      case EXPOSED -> Ternary.UNKNOWN;
+      case INSECURE -> nodes.insecure();
+      case UNSUPPORTED ->
+          hasEnded(nodes.components(), day) == Ternary.YES
+              ? Ternary.YES
+              : hasEnded(product, nodes.version(), day);
+      case UNSUPPORTED_JAVA -> hasEnded(ReleasedVersions.JAVA, nodes.java(), day);
+      case UNSUPPORTED_COMPONENT -> hasEnded(nodes.components(), day);
     };
   }
 
   private boolean hasJudgedComponent(Alike alike, LocalDate day) {
     return alike.components().stream()
         .anyMatch(part -> policy.catalog().countsForSupport(part, day));
+  }
+
+  private Ternary hasEnded(List<RunningVersion> components, LocalDate day) {
+    return policy.catalog().supportOf(components, day).hasEnded();
   }
 
   private Ternary hasEnded(String product, String version, LocalDate day) {
