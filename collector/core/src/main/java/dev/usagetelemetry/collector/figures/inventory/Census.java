@@ -174,8 +174,9 @@ public record Census(
       throws SQLException {
     var policy = reporters.policy();
     var nodes = reporters.active().nodes();
-    var all = new ArrayList<>(read(reporters, products, nodes));
-    var listed = all.stream().mapToLong(each -> each.nodes().number().longValue()).sum();
+    var rows = combinations(reporters, nodes);
+    var all = new ArrayList<>(alike(reporters, products, rows));
+    var listed = rows.stream().mapToLong(Combination::nodes).sum();
     var others = policy.threshold().nonZeroCount(nodes.count() - listed);
     if (others != null) {
       var range = CountRange.exact(others);
@@ -198,18 +199,21 @@ public record Census(
 
   private static List<Alike> replaced(Reporters reporters, Products products) throws SQLException {
     return reporters.messages().hasStoredKeys()
-        ? read(reporters, products, reporters.active().uncounted())
+        ? alike(reporters, products, combinations(reporters, reporters.active().uncounted()))
         : List.of();
   }
 
-  private static List<Alike> read(Reporters reporters, Products products, Relation nodes)
+  private static List<Combination> combinations(Reporters reporters, Relation nodes)
       throws SQLException {
+    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MAX_COMBINATIONS;
+    return Records.of(Combination.class, nodes, columns(reporters, nodes) + ", count(*)", clauses);
+  }
+
+  private static List<Alike> alike(Reporters reporters, Products products, List<Combination> rows) {
     var id = reporters.product().id();
     var policy = reporters.policy();
     var all = new ArrayList<Alike>();
-    var clauses = "GROUP BY ALL ORDER BY 6 DESC, 1, 2, 3, 4, 5 LIMIT " + MAX_COMBINATIONS;
-    for (var row :
-        Records.of(Combination.class, nodes, columns(reporters, nodes) + ", count(*)", clauses)) {
+    for (var row : rows) {
       var shown = policy.threshold().count(row.nodes());
       var count = requireNonNullElse(shown, policy.threshold().limit());
       var components = row.components().all(id, products);
