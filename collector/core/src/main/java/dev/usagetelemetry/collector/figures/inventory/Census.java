@@ -30,8 +30,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The active nodes of one product, as the input of the {@link Inventory}. Each of the three lists
- * contains every node once, grouped at least by the property in its name.
+ * The active nodes of one product, as the input of the {@link Inventory}. Each of the first three
+ * lists contains every node once, grouped at least by the property in its name.
  *
  * @param replaced the week's other nodes with stored keys. They are taken for replaced, but may
  *     still run
