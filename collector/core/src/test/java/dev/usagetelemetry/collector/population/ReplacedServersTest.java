@@ -221,6 +221,26 @@ class ReplacedServersTest {
             each -> each.startsWith("About 60 nodes were never seen again after version 1.0"));
   }
 
+  /** Half of 200 servers had the setting. Four days ago, servers without it took their place. */
+  @Test
+  void a_setting_that_has_left_with_replaced_servers_is_named_as_a_change() throws Exception {
+    store(
+        29,
+        1,
+        ago ->
+            each(
+                200,
+                at ->
+                    at < 100 && ago <= 4
+                        ? server(1000 + at, 4 - ago, FIXED)
+                        : server(at, 30 - ago, at < 100 ? VULNERABLE : FIXED)));
+
+    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
+
+    assertThat(figures.products().getFirst().changes())
+        .anyMatch(each -> each.matches(".*TLS no: 100% of the nodes on .*, up from 50%"));
+  }
+
   private Path supportEnds(String subject, String ended, String supported) throws Exception {
     return Files.writeString(
         Files.createDirectories(folder.resolve("support")).resolve(subject + ".json"),
