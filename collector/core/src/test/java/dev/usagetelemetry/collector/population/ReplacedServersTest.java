@@ -208,13 +208,17 @@ class ReplacedServersTest {
   }
 
   @Test
-  void servers_that_nothing_replaces_have_vanished_although_they_were_never_upgraded()
+  void servers_that_only_test_runs_follow_have_vanished_although_they_were_never_upgraded()
       throws Exception {
     store(
         12,
         1,
-        ago ->
-            each(ago > 9 ? 200 : 140, at -> server(at, 30 - ago, at < 100 ? FIXED : VULNERABLE)));
+        ago -> {
+          var all = new ArrayList<>(each(5, at -> server(1000 * ago + at, 0, FIXED)));
+          all.addAll(
+              each(ago > 9 ? 200 : 140, at -> server(at, 30 - ago, at < 100 ? FIXED : VULNERABLE)));
+          return all;
+        });
 
     assertThat(figures().products().getFirst().changes())
         .anyMatch(
@@ -222,8 +226,10 @@ class ReplacedServersTest {
   }
 
   /** Half of 200 servers had the setting. Four days ago, servers without it took their place. */
-  @Test
-  void a_setting_that_has_left_with_replaced_servers_is_named_as_a_change() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"0, 'yes: 0% of the nodes on 2026-11-26, down from 50%'", "2, ''"})
+  void a_setting_that_has_left_with_replaced_servers_is_a_change_unless_a_hidden_few_keep_it(
+      int keepers, String sentence) throws Exception {
     store(
         29,
         1,
@@ -231,14 +237,37 @@ class ReplacedServersTest {
             each(
                 200,
                 at ->
-                    at < 100 && ago <= 4
+                    at >= keepers && at < 100 && ago <= 4
                         ? server(1000 + at, 4 - ago, FIXED)
                         : server(at, 30 - ago, at < 100 ? VULNERABLE : FIXED)));
 
     var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
 
-    assertThat(figures.products().getFirst().changes())
-        .anyMatch(each -> each.matches(".*TLS no: 100% of the nodes on .*, up from 50%"));
+    var aboutSetting =
+        figures.products().getFirst().changes().stream()
+            .filter(each -> each.contains("TLS "))
+            .map(each -> each.split("TLS ")[1]);
+    assertThat(String.join("\n", aboutSetting.toList())).isEqualTo(sentence);
+  }
+
+  /** Version 1.0 keeps an insecure server. That of 1.1 was replaced by a secure one. */
+  @Test
+  void a_version_shows_no_zero_if_its_replaced_server_was_insecure() throws Exception {
+    IntFunction<String> withKey =
+        key -> server(key, 20, key == 1 ? VULNERABLE : FIXED, SETUP.formatted(21, key <= 1));
+    store(7, 4, ago -> each(5, withKey));
+    store(3, 1, ago -> each(5, at -> withKey.apply(at + 1)));
+
+    assertThat(figures().inventory().versions())
+        .extracting(each -> each.version() + "=" + each.insecure())
+        .containsExactly("1.1=null", "1.0=1");
+  }
+
+  @Test
+  void servers_that_nothing_replaces_have_stopped_reporting_for_a_whole_week() throws Exception {
+    store(12, 1, ago -> each(ago >= 8 ? 50 : 20, at -> server(at, 30 - ago, FIXED)));
+
+    assertThat(figures().fleet().rows().getFirst().figure(6)).hasToString("30");
   }
 
   private Path supportEnds(String subject, String ended, String supported) throws Exception {

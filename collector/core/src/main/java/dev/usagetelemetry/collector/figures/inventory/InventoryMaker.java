@@ -9,6 +9,7 @@ import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
+import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.VersionOrder;
@@ -154,10 +155,21 @@ public final class InventoryMaker {
           .forEach(place -> places.computeIfAbsent(place, _ -> new ArrayList<>()).add(alike));
     }
     var mayLackInsecure = !answers.to(Question.INSECURE, census, day).isComplete();
+    var replacedInsecure =
+        census.replaced().stream()
+            .filter(each -> each.insecure() == Ternary.YES)
+            .map(Alike::version)
+            .toList();
     return places.entrySet().stream()
         .map(each -> {
           var security = census.survey(each.getValue(), Alike::insecure);
-          return item(each.getKey(), each.getValue(), security.incompleteIf(mayLackInsecure), day);
+          var wasInsecure =
+              security.isAllClear() && replacedInsecure.contains(each.getKey().version());
+          return item(
+              each.getKey(),
+              each.getValue(),
+              security.incompleteIf(mayLackInsecure || wasInsecure),
+              day);
         });
   }
 

@@ -56,9 +56,6 @@ public final class VanishedNodes {
       GROUP BY 1, 2, 3
       """;
 
-  /** An SQL condition for an id's first message, unless all ids may be new on that day. */
-  private static final String IS_NEWCOMER = "_began AND day = _first_day AND day > DATE '%s'";
-
   /**
    * A group of nodes that reported on one day.
    *
@@ -84,15 +81,13 @@ public final class VanishedNodes {
       return List.of();
     }
     var rows = new ArrayList<Running>();
-    var newcomers = 0L;
     for (var ids : days.span().last(DAYS).byIds()) {
       var messages = days.during(ids);
       var sql = SQL.formatted(DuckDb.quoteLiteral(ids.to()), DAYS_UNTIL_GONE, messages);
       rows.addAll(Records.of(Running.class, messages.derive(sql)));
-      if (days.hasStoredKeys()) {
-        newcomers += messages.where(IS_NEWCOMER.formatted(ids.from())).count();
-      }
     }
+    // A test run is no successor of a node that has reported for a week.
+    var newcomers = days.hasStoredKeys() ? days.newcomers(days.span().last(DAYS), false) : 0;
     var everybody = byDay(rows.stream());
     var byVersion =
         rows.stream()
