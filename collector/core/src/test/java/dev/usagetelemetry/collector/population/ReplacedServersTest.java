@@ -246,7 +246,7 @@ class ReplacedServersTest {
     var aboutSetting =
         figures.products().getFirst().changes().stream()
             .filter(each -> each.contains("TLS "))
-            .map(each -> each.split("TLS ")[1]);
+            .map(each -> each.replaceFirst(".*TLS ", ""));
     assertThat(String.join("\n", aboutSetting.toList())).isEqualTo(sentence);
   }
 
