@@ -2,6 +2,8 @@ package dev.usagetelemetry.it.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.Reference;
+
 /** A program with Undertow that serves, and one that does not. */
 class UndertowIT extends ServerTrial<EmbeddedProgram> {
 
@@ -26,13 +28,16 @@ class UndertowIT extends ServerTrial<EmbeddedProgram> {
     node.awaitNext("{webApplications: {count: 1, runningCount: 1, sessionCount: 0}}");
 
     user.send("GET", "/PLANTED/second");
-    node.server().user(1).send("GET", "/PLANTED-application-0/");
+    var connected = node.server().user(1);
+    connected.send("GET", "/PLANTED-application-0/");
     node.awaitNext(
         """
         {configuration: {insecure: false, enableAjp: true, enableHttp2: true, statistics: true,
                          ioThreadCount: 2, workerPoolSize: 7},
          listeners: {count: 4, httpCount: 2, httpsCount: 1, ajpCount: 1, connectionCount: 1}}
         """);
+    // The JDK closes the connections of an HTTP client once the garbage collector has found it.
+    Reference.reachabilityFence(connected);
     user.send("GET", "/PLANTED/no-second");
     node.awaitNext("{configuration: {insecure: true, workerPoolSize: 7}, listeners: {count: 1}}");
   }
