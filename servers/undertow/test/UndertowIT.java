@@ -30,14 +30,17 @@ class UndertowIT extends ServerTrial<EmbeddedProgram> {
     user.send("GET", "/PLANTED/second");
     var connected = node.server().user(1);
     connected.send("GET", "/PLANTED-application-0/");
-    node.awaitNext(
-        """
-        {configuration: {insecure: false, enableAjp: true, enableHttp2: true, statistics: true,
-                         ioThreadCount: 2, workerPoolSize: 7},
-         listeners: {count: 4, httpCount: 2, httpsCount: 1, ajpCount: 1, connectionCount: 1}}
-        """);
-    // The JDK closes the connections of an HTTP client once the garbage collector has found it.
-    Reference.reachabilityFence(connected);
+    try {
+      node.awaitNext(
+          """
+          {configuration: {insecure: false, enableAjp: true, enableHttp2: true, statistics: true,
+                           ioThreadCount: 2, workerPoolSize: 7},
+           listeners: {count: 4, httpCount: 2, httpsCount: 1, ajpCount: 1, connectionCount: 1}}
+          """);
+    } finally {
+      // The JDK closes the connections of an HTTP client once the garbage collector has found it.
+      Reference.reachabilityFence(connected);
+    }
     user.send("GET", "/PLANTED/no-second");
     node.awaitNext("{configuration: {insecure: true, workerPoolSize: 7}, listeners: {count: 1}}");
   }
