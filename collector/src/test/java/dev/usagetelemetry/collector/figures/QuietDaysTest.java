@@ -50,13 +50,7 @@ class QuietDaysTest {
         ago -> ago < 10 ? 40 : 120,
         (ago, broker) -> ago < 12 && broker > 40 ? "4.4.1" : "4.4.0");
 
-    assertThat(news(MONDAY))
-        .satisfiesExactly(
-            first ->
-                assertThat(first)
-                    .startsWith("About 80 nodes were never seen again after version 4.4.1"),
-            second ->
-                assertThat(second).isEqualTo("40 installations on a typical day, down from 120"));
+    assertThat(news(MONDAY)).containsExactly("40 installations on a typical day, down from 120");
   }
 
   @Test

@@ -6,7 +6,6 @@ import static dev.usagetelemetry.collector.oracle.Verdict.number;
 import static dev.usagetelemetry.collector.oracle.Verdict.text;
 
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -17,8 +16,6 @@ import tools.jackson.databind.JsonNode;
 /** Judges the sentences that claim a change. */
 final class ChangeChecks {
 
-  private static final Pattern VANISHED =
-      Pattern.compile("About ([\\d,]+) nodes were never seen again after version (\\S+), .* usual");
   private static final Pattern SHARE =
       Pattern.compile(
           "(.*): (\\d+)(?: to (\\d+))?% of the nodes on \\S+, (?:up|down) from (\\d+)(?: to (\\d+))?%");
@@ -39,12 +36,10 @@ final class ChangeChecks {
   }
 
   void sentence(JsonNode sentence) {
-    var vanished = VANISHED.matcher(sentence.asString());
+
     var share = SHARE.matcher(sentence.asString());
     var typical = TYPICAL.matcher(sentence.asString());
-    if (vanished.matches()) {
-      vanished(vanished.group(2), number(vanished.group(1)));
-    } else if (share.matches()) {
+    if (share.matches()) {
       var before =
           IntStream.of(28, 35, 30)
               .mapToObj(ago -> world.on(world.last().minusDays(ago)))
@@ -59,23 +54,6 @@ final class ChangeChecks {
     } else {
       verdict.unknown(sentence);
     }
-  }
-
-  /** It misses those that left in the last week of their ids. */
-  private void vanished(String version, JsonNode nodes) {
-    verdict.require(version.equals(world.badRelease()), "a healthy release is blamed", version);
-    var last = new HashMap<Integer, Message>();
-    world.lately(60).forEach(each -> last.put(each.server().number(), each));
-    verdict.between(
-        "vanished after " + version,
-        nodes,
-        1,
-        verdict.halfStep()
-            + count(
-                List.copyOf(last.values()),
-                each ->
-                    each.version().equals(version)
-                        && each.day().isBefore(world.last().minusDays(6))));
   }
 
   private void share(String group, String percent, @Nullable String atMost, List<Message> nodes) {

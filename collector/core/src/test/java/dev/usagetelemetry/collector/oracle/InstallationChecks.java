@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import java.time.LocalDate;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.LongNode;
 
@@ -15,6 +16,9 @@ final class InstallationChecks {
 
   /** Of an estimate, besides the square root of the number. */
   private static final double ERROR = 0.05;
+
+  private static final Pattern SEEN_ONCE =
+      Pattern.compile("([\\d,]+) of them seen on one day only");
 
   private final Oracle oracle;
   private final World world;
@@ -52,20 +56,38 @@ final class InstallationChecks {
         LongNode.valueOf(shown.asLong() + tests),
         isExact ? Range.exactly(all.truth()) : all);
     verdict.enough("installations", shown, all.most());
-    var areApart =
-        !world.withTests()
-            && Math.min(lasting.truth(), all.truth() - lasting.truth()) >= world.minGroup();
-    if (tests > 0 || (areApart && oracle.active.isLinked && lasting.least() == lasting.most())) {
+    if (world.hasIds()) {
+      verdict.require(tests == 0, "tests apart in spite of ids", tests);
+      seenOnce(text(headline, "words"), shown.asLong(), all, lasting);
+    } else if (tests > 0) {
       verdict.within(
           "installations without tests",
           shown,
-          world.hasIds() ? lasting : new Range(lasting.least(), lasting.truth(), all.most()));
+          new Range(lasting.least(), lasting.truth(), all.most()));
     }
     var truth = (tests > 0 ? lasting : all).truth();
     if (world.hasIds()) {
       oracle.measure("installations in percent", 100 * (shown.asDouble() / truth - 1));
     } else {
       withoutIds(text(headline, "words"), shown, truth);
+    }
+  }
+
+  /** The words say how many are short-lived, if both they and the others are enough. */
+  private void seenOnce(String words, long shown, Range all, Range lasting) {
+    var once = SEEN_ONCE.matcher(words);
+    if (once.find()) {
+      var number = Long.parseLong(once.group(1).replace(",", ""));
+      verdict.within("installations without tests", LongNode.valueOf(shown - number), lasting);
+      verdict.enough("those seen once", LongNode.valueOf(number), number);
+    } else {
+      verdict.require(
+          Math.min(lasting.truth(), all.truth() - lasting.truth()) < world.minGroup()
+              || world.days().size() == 1
+              || !oracle.active.isLinked
+              || lasting.least() != lasting.most(),
+          "no word of those seen once",
+          words);
     }
   }
 
@@ -100,7 +122,8 @@ final class InstallationChecks {
     var chart = oracle.chart("installations");
     var isAllShortLived =
         world.days().size() == 1 || world.lately(7).stream().allMatch(oracle.isShortLived);
-    return world.withTests()
+    return world.hasIds()
+        || world.withTests()
         || isAllShortLived
         || text(chart, "words").contains("includes new and short-lived installations on every day");
   }
@@ -110,13 +133,6 @@ final class InstallationChecks {
     var nodes = world.on(day);
     if (world.hasIds()) {
       span(series, day, day, shown);
-      var shortLived = installations(nodes, isShortLived);
-      if (!series.equals("with tests")
-          && !world.isBridged(day)
-          && nodes.stream().noneMatch(Message::hasWrongClock)) {
-        verdict.enough(
-            "all but the installations on " + day, LongNode.valueOf((long) shortLived), shortLived);
-      }
     } else {
       verdict.between(
           "installations on " + day,

@@ -65,7 +65,7 @@ final class Oracle {
 
   /** Returns whether the product counts no nodes, because one installation has too many. */
   boolean hidesNodes() {
-    return product.path("tests").isNull();
+    return chart("nodes").isMissingNode();
   }
 
   /** Returns whether the week of these messages has a thin day, so that a zero may be unknown. */
@@ -206,6 +206,8 @@ final class Oracle {
         && active.lastingNodes().size() == active.all(Active.Unit.NODES).most()) {
       verdict.require(hidesNodes() || allNodes == 0, "nodes beside a large installation", allNodes);
     }
+    verdict.require(
+        !world.hasIds() || product.path("tests").isNull(), "tests apart in spite of ids", world);
     var tests = active.tests(Active.Unit.NODES, _ -> true);
     verdict.between(
         "short-lived nodes",

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A simulated fleet of a product with stored keys. No installation ever comes or goes, whatever
- * happens to its nodes and their keys. Times are in days since {@link #FIRST_DAY}.
+ * A simulated fleet of a product whose ids follow a key. Only the habit {@code LOST} makes an
+ * installation leave, whatever happens to its nodes and their keys. Times are in days since the
+ * fleet's first day.
  */
 final class KeyedFleet {
 
@@ -25,8 +26,11 @@ final class KeyedFleet {
   /** The share of the installations that have a deprecated setting. */
   static final double PERCENT_WITH_THE_SETTING = 40;
 
+  static final int USES_A_DAY = 240;
+
   static final String OLD = "1.0.0";
   static final String NEW = "1.1.0";
+  static final String NEXT = "1.2.0";
 
   private static final double HOUR = 1.0 / 24;
   private static final long SECONDS_A_DAY = 86_400;
@@ -43,7 +47,10 @@ final class KeyedFleet {
     UPGRADE_TO_A_KEY,
     UPGRADE_TO_A_KEY_WHILE_IDS_CHANGE,
     HALF_GROW_TO_THREE_NODES,
-    EACH_OF_THREE_NODES_NEW_AFTER_TWO_MONTHS
+    EACH_OF_THREE_NODES_NEW_AFTER_TWO_MONTHS,
+    REDEPLOYED_ON_MONDAY_AND_THURSDAY,
+    REPLACED_BY_THE_NEXT_RELEASE,
+    LOST
   }
 
   /**
@@ -53,7 +60,16 @@ final class KeyedFleet {
    * @param size the number of nodes in its cluster on each day
    */
   private record Run(
-      int installation, double start, double stop, @Nullable Long key, DoubleToIntFunction size) {
+      int installation,
+      double start,
+      double stop,
+      @Nullable Long key,
+      DoubleToIntFunction size,
+      String version) {
+
+    Run(int installation, double start, double stop, @Nullable Long key, DoubleToIntFunction size) {
+      this(installation, start, stop, key, size, key == null ? OLD : NEW);
+    }
 
     /** Returns the time of its report on a day, which is an hour after the time of its start. */
     double reportOn(int day) {
@@ -69,8 +85,14 @@ final class KeyedFleet {
   private final List<Run> runs = new ArrayList<>();
   private final int installations;
   private final int each;
+  private final LocalDate firstDay;
 
   KeyedFleet(List<Habit> habits, int each) {
+    this(habits, each, FIRST_DAY);
+  }
+
+  KeyedFleet(List<Habit> habits, int each, LocalDate firstMonday) {
+    this.firstDay = firstMonday;
     this.each = each;
     this.installations = habits.size() * each;
     IntStream.range(0, installations).forEach(at -> add(at, habits.get(at / each)));
@@ -101,6 +123,19 @@ final class KeyedFleet {
       case EACH_OF_THREE_NODES_NEW_AFTER_TWO_MONTHS ->
           IntStream.range(0, 3)
               .forEach(_ -> restarted(at, -60 * random.nextDouble(), 60, 0.2, null, 3));
+      case REDEPLOYED_ON_MONDAY_AND_THURSDAY -> {
+        var start = longAgo;
+        for (var day = 0; start < DAYS; day += day % 7 == 0 ? 3 : 4) {
+          var stop = day + (9 + 8 * random.nextDouble()) * HOUR;
+          runs.add(new Run(at, start, stop, random.nextLong(), _ -> 1));
+          start = stop;
+        }
+      }
+      case REPLACED_BY_THE_NEXT_RELEASE -> {
+        runs.add(new Run(at, longAgo, 24, key, _ -> 1));
+        runs.add(new Run(at, 24, DAYS, random.nextLong(), _ -> 1, NEXT));
+      }
+      case LOST -> runs.add(new Run(at, longAgo, 24, key, _ -> 1));
     }
   }
 
@@ -129,6 +164,10 @@ final class KeyedFleet {
     runs.add(new Run(at, upgrade, DAYS, key, _ -> 1));
   }
 
+  LocalDate day(int number) {
+    return firstDay.plusDays(number);
+  }
+
   int installations() {
     return installations;
   }
@@ -137,6 +176,15 @@ final class KeyedFleet {
   long reporting(int from, int to) {
     return runs.stream()
         .filter(run -> IntStream.rangeClosed(from, to).anyMatch(run::reportsOn))
+        .map(Run::installation)
+        .distinct()
+        .count();
+  }
+
+  /** Returns how many installations have run for more than an hour of a day. */
+  long running(int day) {
+    return runs.stream()
+        .filter(run -> run.start() + HOUR < day + 1 && run.stop() > day)
         .map(Run::installation)
         .distinct()
         .count();
@@ -168,14 +216,16 @@ final class KeyedFleet {
     var up = Math.round((time - run.start()) * SECONDS_A_DAY);
     var days = up < SECONDS_A_DAY ? "" : up / SECONDS_A_DAY + ".";
     var message = JsonMapper.shared().createObjectNode();
-    message.put("version", run.key() == null ? OLD : NEW);
+    message.put("version", run.version());
+    message.put("countedFor", up < SECONDS_A_DAY ? "01:00:00" : "1.00:00:00");
+    message.put("deliveries", up < SECONDS_A_DAY ? USES_A_DAY / 24 : USES_A_DAY);
     message.put("uptime", days + "01:00:00.%07d".formatted(random.nextInt(10_000_000)));
     message
         .withObject("/configuration")
         .put("clusterSize", run.size().applyAsInt(time))
         .put("webSocketTls", run.installation() % 5 < 2);
     if (run.key() != null) {
-      var period = FIRST_DAY.plusDays(day).toEpochDay() / 90;
+      var period = day(day).toEpochDay() / 90;
       var id = new UUID((period << 16) + 0x8000, Long.MIN_VALUE + (run.key() >>> 16));
       message.withObject("/cluster").put("nodeId", id.toString());
     }

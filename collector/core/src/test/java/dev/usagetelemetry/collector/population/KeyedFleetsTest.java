@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.population;
 
 import static dev.usagetelemetry.collector.population.KeyedFleet.DAYS;
 import static dev.usagetelemetry.collector.population.KeyedFleet.FIRST_DAY;
+import static java.util.Collections.nCopies;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -22,6 +23,7 @@ import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Period;
 import java.time.temporal.ChronoUnit;
@@ -35,7 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import tools.jackson.databind.JsonNode;
 
 /** Holds the figures of fleets with stored keys against their true size, across a change of ids. */
 @Tag("full")
@@ -43,11 +46,16 @@ class KeyedFleetsTest {
 
   private static final int CHANGE_OF_IDS = 45;
 
+  private static final Habit THIRD_NIGHT = Habit.NEW_CONTAINER_EVERY_THIRD_NIGHT;
+
   /** The last days for which the figures are made. */
   private static final List<Integer> LAST_DAYS = List.of(20, 23, 26, 32, 45, 48, 56, 72);
 
   private static final Set<Habit> KEEP_THEIR_FOLDER =
       EnumSet.range(Habit.ALWAYS_ON, Habit.ON_HALF_OF_THE_DAYS);
+
+  private static final Set<Habit> STEADY =
+      EnumSet.range(Habit.ALWAYS_ON, Habit.EACH_OF_THREE_NODES_NEW_AFTER_TWO_MONTHS);
 
   private static final Set<Habit> LAST_THREE_DAYS =
       Set.of(
@@ -57,9 +65,10 @@ class KeyedFleetsTest {
 
   private JobMq product;
   private FiguresMaker maker;
+  private KeyedFleet stored;
 
   @ParameterizedTest
-  @EnumSource
+  @FieldSource("STEADY")
   void a_fleet_has_its_true_size_and_raises_no_alert(Habit habit) throws Exception {
     var fleet = stored(new KeyedFleet(List.of(habit), 200), DAYS);
     for (var last : LAST_DAYS) {
@@ -74,12 +83,89 @@ class KeyedFleetsTest {
 
   @Test
   void so_has_a_mix_of_all_fleets_until_it_loses_a_third_of_its_servers() throws Exception {
-    var fleet = stored(new KeyedFleet(List.of(Habit.values()), 60), DAYS - 1);
+    var fleet = stored(new KeyedFleet(List.copyOf(STEADY), 60), DAYS - 1);
     for (var last : LAST_DAYS) {
       hasItsSize(fleet, figuresUntil(last), last, 10);
     }
 
     assertThat(alertsUntil(DAYS - 1)).singleElement().asString().endsWith("a week before");
+  }
+
+  @Test
+  void containers_that_are_new_every_third_night_count_in_each_figure_and_on_the_last_day()
+      throws Exception {
+    stored(new KeyedFleet(List.of(Habit.ALWAYS_ON, THIRD_NIGHT, THIRD_NIGHT), 100), DAYS);
+
+    for (var last : LAST_DAYS) {
+      var figures = figuresUntil(last);
+      isExact(figures, last);
+      assertThat(figures.changes()).isEmpty();
+      assertThat(figures.tests()).isNull();
+    }
+    assertThat(figuresUntil(32).headlines().getFirst().words())
+        .containsPattern(", 6[67] of them seen on one day only$");
+  }
+
+  @Test
+  void the_next_day_corrects_the_peak_of_a_redeployment() throws Exception {
+    var habits =
+        Stream.concat(
+            nCopies(3, Habit.ALWAYS_ON).stream(),
+            nCopies(2, Habit.REDEPLOYED_ON_MONDAY_AND_THURSDAY).stream());
+    var fleet = stored(new KeyedFleet(habits.toList(), 100), DAYS);
+    var thursday = 38;
+
+    var reports = fleet.messages(thursday, _ -> true).size();
+    assertThat(reports).isGreaterThan(550);
+    assertThat(headline(figuresUntil(thursday))).isBetween(500.0, (double) reports);
+    isExact(figuresUntil(thursday + 1), thursday + 1);
+    isExact(figuresUntil(thursday + 3), thursday + 3);
+  }
+
+  @Test
+  void containers_do_not_hide_a_lost_third() throws Exception {
+    stored(new KeyedFleet(List.of(Habit.ALWAYS_ON, Habit.LOST, THIRD_NIGHT), 100), DAYS);
+
+    var figures = figuresUntil(38);
+
+    isExact(figures, 38);
+    assertThat(figures.changes())
+        .containsExactly("200 installations on a typical day, down from 300");
+  }
+
+  @Test
+  void servers_with_own_ids_that_are_off_when_ids_change_on_a_saturday_count_once_in_that_month()
+      throws Exception {
+    var fleet =
+        new KeyedFleet(List.of(Habit.ALWAYS_ON, Habit.ON_WEEKDAYS), 100, LocalDate.of(2026, 4, 27));
+    stored(fleet, JobMq.withDeprecations(), DAYS);
+
+    assertThat(DaySpan.ofIds(LocalDate.of(2026, 6, 30)).from().getDayOfWeek())
+        .isEqualTo(DayOfWeek.SATURDAY);
+    assertThat(rows(figuresUntil(DAYS - 1), "installations.months"))
+        .map(Row::texts)
+        .containsExactly(List.of("2026-05", "200"), List.of("2026-06", "200"));
+  }
+
+  @Test
+  void servers_with_own_ids_that_an_upgrade_replaces_are_no_loss() throws Exception {
+    var fleet = new KeyedFleet(List.of(Habit.ALWAYS_ON, Habit.REPLACED_BY_THE_NEXT_RELEASE), 100);
+    stored(fleet, JobMq.withDeprecations(), DAYS);
+
+    var figures = figuresUntil(38);
+
+    isExact(figures, 38);
+    assertThat(figures.changes()).isNotEmpty().allMatch(each -> each.startsWith("Version"));
+  }
+
+  /** The headline, the line's last day and the uses have all single servers that ran on a day. */
+  private void isExact(ProductFigures figures, int last) {
+    var truth = (double) stored.running(last);
+    assertThat(headline(figures)).as("headline of day %s", last).isEqualTo(truth);
+    assertThat(lastPoint(figures)).as("the line on day %s", last).isEqualTo(truth);
+    assertThat(usesADay(figures))
+        .as("uses on day %s", last)
+        .isEqualTo(truth * KeyedFleet.USES_A_DAY);
   }
 
   private void hasItsSize(KeyedFleet fleet, ProductFigures figures, int last, int percent)
@@ -89,13 +175,16 @@ class KeyedFleetsTest {
     assertThat(headline(figures)).as("headline of day %s", last).isCloseTo(size, tolerance);
     for (var chart : List.of("installations.weeks", "installations.months")) {
       for (var row : rows(figures, chart)) {
-        for (var column : List.of(1, 2)) {
+        for (var column = 1; column < row.values().size(); column++) {
           assertThat(number(row.figure(column)))
               .as("%s of day %s: %s", chart, last, row.texts())
               .isCloseTo(size, tolerance);
         }
       }
     }
+    assertThat(lastPoint(figures))
+        .as("the line on day %s", last)
+        .isCloseTo((double) fleet.running(last), tolerance);
     var old = rows(figures, "version").stream().filter(row -> row.name().equals(KeyedFleet.OLD));
     assertThat(old.mapToDouble(row -> number(row.figure(2))).sum())
         .as("the old release on day %s", last)
@@ -128,6 +217,9 @@ class KeyedFleetsTest {
   }
 
   private void countsEachServer(KeyedFleet fleet, ProductFigures figures, int last) {
+    assertThat(usesADay(figures))
+        .as("uses on day %s", last)
+        .isEqualTo((double) fleet.running(last) * KeyedFleet.USES_A_DAY);
     if (last < CHANGE_OF_IDS || last >= CHANGE_OF_IDS + 6) {
       assertThat(headline(figures))
           .as("headline of day %s", last)
@@ -136,7 +228,7 @@ class KeyedFleetsTest {
     for (var week : rows(figures, "installations.weeks")) {
       var monday = numberOf(LocalDate.parse(week.name()));
       if (monday / 7 != CHANGE_OF_IDS / 7) {
-        assertThat(number(week.figure(2)))
+        assertThat(number(week.figure(1)))
             .as("week from %s on day %s", week.name(), last)
             .isEqualTo((double) fleet.reporting(monday, monday + 6));
       }
@@ -145,7 +237,11 @@ class KeyedFleetsTest {
 
   /** Stores all days of a fleet, which loses each third installation on the day {@code loss}. */
   private KeyedFleet stored(KeyedFleet fleet, int loss) throws Exception {
-    var schema = JobMq.withStoredKeys();
+    return stored(fleet, JobMq.withStoredKeys(), loss);
+  }
+
+  private KeyedFleet stored(KeyedFleet fleet, JsonNode schema, int loss) throws Exception {
+    stored = fleet;
     schema.withObject("/properties/configuration/properties/clusterSize").put("type", "integer");
     product = JobMq.in(folder, schema);
     maker =
@@ -153,7 +249,7 @@ class KeyedFleetsTest {
             product.data(),
             product.products(),
             Policies.of(new Threshold(1)),
-            Set.of(Detail.CHANGES, Detail.DEPRECATIONS));
+            Set.of(Detail.CHANGES, Detail.DEPRECATIONS, Detail.USES));
     for (var day = 0; day < DAYS; day++) {
       product.store(day(day), fleet.messages(day, day < loss ? _ -> true : at -> at % 3 > 0));
     }
@@ -170,17 +266,20 @@ class KeyedFleetsTest {
   }
 
   private Snapshot filesUntil(int last) {
-    var days =
-        FIRST_DAY.datesUntil(day(last + 1)).map(day -> product.data().packedDay("job-mq", day));
+    var days = day(0).datesUntil(day(last + 1)).map(day -> product.data().packedDay("job-mq", day));
     return Snapshot.EMPTY.withFiles(Map.of("job-mq", days.filter(Files::exists).toList()));
   }
 
-  /** Returns the installations at the top of the page, with the short-lived ones. */
   private static double headline(ProductFigures figures) {
-    return figures.headlines().stream()
-        .filter(each -> List.of("installations", "tests").contains(each.id()))
-        .mapToDouble(each -> number(each.number()))
-        .sum();
+    return number(figures.headlines().getFirst().number());
+  }
+
+  private static double lastPoint(ProductFigures figures) {
+    return number(rows(figures, "installations").getLast().figure(1));
+  }
+
+  private static double usesADay(ProductFigures figures) {
+    return number(figures.uses().getFirst().perDay());
   }
 
   private static List<Row> rows(ProductFigures figures, String chart) {
@@ -195,7 +294,7 @@ class KeyedFleetsTest {
     return (int) ChronoUnit.DAYS.between(FIRST_DAY, day);
   }
 
-  private static LocalDate day(int number) {
-    return FIRST_DAY.plusDays(number);
+  private LocalDate day(int number) {
+    return stored.day(number);
   }
 }

@@ -151,7 +151,7 @@ class ReplacedServersTest {
 
     var figures = figures();
 
-    assertThat(headlines(figures)).containsExactly("installations 5", "tests 1");
+    assertThat(headlines(figures)).containsExactly("installations 6");
     assertThat(versions(figures)).containsExactly("1.1=1", "1.0=5");
   }
 
@@ -161,19 +161,19 @@ class ReplacedServersTest {
 
     var figures = figures();
 
-    assertThat(headlines(figures)).containsExactly("installations 20", "tests 10");
+    assertThat(headlines(figures)).containsExactly("installations 30");
     assertThat(versions(figures)).containsExactly("1.1=30");
-    assertThat(text(figures)).contains("The line leaves out short-lived installations");
+    assertThat(text(figures)).contains("10 of them seen on one day only");
   }
 
   @Test
-  void replaced_containers_have_neither_vanished_nor_stopped_reporting() throws Exception {
+  void replaced_containers_are_no_news_and_have_not_stopped_reporting() throws Exception {
     store(
         16,
         1,
         ago -> {
           var all = new ArrayList<>(each(100, at -> server(at, 30 - ago, FIXED)));
-          // Each container lasts nine days, which is long enough for the search for bad releases.
+
           all.addAll(
               each(
                   90,
@@ -187,42 +187,6 @@ class ReplacedServersTest {
 
     assertThat(figures.products().get(0).changes()).isEmpty();
     assertThat(figures.fleet().rows().get(0).figure(6)).as("stopped reporting").isNull();
-  }
-
-  @Test
-  void servers_that_keep_their_key_over_an_upgrade_can_vanish_after_it() throws Exception {
-    store(
-        12,
-        1,
-        ago ->
-            each(
-                ago > 9 ? 200 : 140,
-                at ->
-                    at >= 140 && ago <= 11
-                        ? server(at, 11 - ago, FIXED)
-                        : server(at, 30 - ago, VULNERABLE)));
-
-    assertThat(figures().products().getFirst().changes())
-        .anyMatch(
-            each -> each.startsWith("About 60 nodes were never seen again after version 1.1"));
-  }
-
-  @Test
-  void servers_that_only_test_runs_follow_have_vanished_although_they_were_never_upgraded()
-      throws Exception {
-    store(
-        12,
-        1,
-        ago -> {
-          var all = new ArrayList<>(each(5, at -> server(1000 * ago + at, 0, FIXED)));
-          all.addAll(
-              each(ago > 9 ? 200 : 140, at -> server(at, 30 - ago, at < 100 ? FIXED : VULNERABLE)));
-          return all;
-        });
-
-    assertThat(figures().products().getFirst().changes())
-        .anyMatch(
-            each -> each.startsWith("About 60 nodes were never seen again after version 1.0"));
   }
 
   /** Half of 200 servers had the setting. Four days ago, servers without it took their place. */
@@ -264,10 +228,19 @@ class ReplacedServersTest {
   }
 
   @Test
-  void servers_that_nothing_replaces_have_stopped_reporting_for_a_whole_week() throws Exception {
-    store(12, 1, ago -> each(ago >= 8 ? 50 : 20, at -> server(at, 30 - ago, FIXED)));
+  void a_test_run_whose_message_is_stored_again_after_midnight_does_not_stay_for_a_week()
+      throws Exception {
+    // Each day has one new test run, and the retry of the run before.
+    store(
+        7,
+        1,
+        ago -> {
+          var all = new ArrayList<>(each(5, at -> server(at, 30 - ago, FIXED)));
+          all.addAll(each(2, at -> server(100 + ago + at, 0, FIXED)));
+          return all;
+        });
 
-    assertThat(figures().fleet().rows().getFirst().figure(6)).hasToString("30");
+    assertThat(headlines(figures())).containsExactly("installations 7");
   }
 
   private Path supportEnds(String subject, String ended, String supported) throws Exception {

@@ -56,18 +56,18 @@ class WhoIsCountedTest {
 
     var figures = figures(1, false);
 
-    assertThat(headlines(figures)).containsExactly("installations 4", "tests 2");
+    assertThat(headlines(figures)).containsExactly("installations 6");
+    assertThat(figures.headlines().getFirst().words()).endsWith(", 2 of them seen on one day only");
     assertThat(figures.chart("version").orElseThrow().rows())
         .map(row -> row.name() + "=" + row.figure(1))
         .containsExactly("1.2=2", "1.1=1", "1.0=3");
-    assertThat(headlines(figures(1, true))).as("with tests").containsExactly("installations 6");
-    assertThat(headlines(figures(3, false)))
+    assertThat(figures(3, false).headlines().getFirst().words())
         .as("too few to be set apart")
-        .containsExactly("installations 6");
+        .doesNotContain("of them");
   }
 
   @Test
-  void a_newcomer_that_has_reported_again_today_is_lasting_in_the_headline_and_in_the_line()
+  void a_newcomer_counts_in_the_headline_and_in_the_line_and_is_lasting_once_it_reports_again()
       throws Exception {
     product.store(LAST.minusDays(1), List.of(server(1, DAYS, "1.0")));
     product.store(LAST, List.of(server(1, DAYS, "1.0"), server(2, HOUR, "1.0")));
@@ -78,15 +78,19 @@ class WhoIsCountedTest {
         .map(each ->
             headlines(each)
                 + " "
+                + each.headlines().getFirst().words().contains("1 of them")
+                + " "
                 + each.chart("installations").orElseThrow().rows().get(1).figure(1))
-        .containsExactly("[installations 1, tests 1] 1", "[installations 2] 2");
+        .containsExactly("[installations 2] true 2", "[installations 2] false 2");
   }
 
   @Test
   void nobody_is_a_test_after_a_single_day() throws Exception {
     product.store(LAST, lastDay());
 
-    assertThat(headlines(figures(1, false))).containsExactly("installations 6");
+    var headline = figures(1, false).headlines().getFirst();
+
+    assertThat(headline.number() + " " + headline.words()).isEqualTo("6 installations on " + LAST);
   }
 
   @Test

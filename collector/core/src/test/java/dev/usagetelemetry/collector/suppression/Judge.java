@@ -31,12 +31,11 @@ final class Judge {
 
   private static final Pattern RANGE =
       Pattern.compile("(\\d+)(?: to (\\d+))?(?: days)?( or more)?");
-  private static final Pattern VANISHED =
-      Pattern.compile(
-          "About (\\d+) nodes were never seen again after version (\\S+), (?:(where \\d+ would be)|far more than) usual");
+
   private static final Pattern SHARE =
       Pattern.compile(
           "(.*): (\\d+)(?: to (\\d+))?% of the nodes on \\S+, \\w+ from (\\d+)(?: to (\\d+))?%");
+  private static final Pattern SEEN_ONCE = Pattern.compile("(\\d+) of them seen on one day only");
   private static final Pattern AVERAGE =
       Pattern.compile("(\\d+) installations on a typical day, \\w+ from (\\d+)");
 
@@ -63,10 +62,17 @@ final class Judge {
     this.fleet = fleet;
     this.minGroup = minGroup;
     var tests = nodes(on(LAST).and(Report::isTest));
-    var keepsTests = withTests || fleet.days().size() == 1 || tests == nodes(on(LAST));
+    var hasIds = product.path("counted").asString().equals("servers");
+    var keepsTests = hasIds || withTests || fleet.days().size() == 1 || tests == nodes(on(LAST));
     this.isInUse = report -> keepsTests || !report.isTest();
     if (product.path("tests").asLong(0) > 0) {
       enough("short-lived nodes", count(on(LAST).and(Report::isTest)));
+    }
+    var once = SEEN_ONCE.matcher(product.at("/headlines/0/words").asString(""));
+    if (once.find()) {
+      var number = Long.parseLong(once.group(1));
+      enough("those seen once", Math.min(number, count(Report::isTest)));
+      noneOrEnough("those seen again", total() - number);
     }
   }
 
@@ -481,16 +487,10 @@ final class Judge {
 
   void change(String sentence) {
     var words = sentence.replaceAll("(?<=\\d),(?=\\d{3})", "");
-    var vanished = VANISHED.matcher(words);
+
     var share = SHARE.matcher(words);
     var average = AVERAGE.matcher(words);
-    if (vanished.matches()) {
-      var runsIt = having("version", vanished.group(2));
-      enough(words, Math.min(Long.parseLong(vanished.group(1)), gone(runsIt)));
-      if (vanished.group(3) != null) {
-        noneOrEnough("the nodes behind: " + words, gone(runsIt.negate()));
-      }
-    } else if (share.matches()) {
+    if (share.matches()) {
       var who = group(share.group(1));
       for (var day : List.of(LAST, LAST.minusDays(30))) {
         var at = day.equals(LAST) ? 2 : 4;
@@ -541,13 +541,6 @@ final class Judge {
         enough("the name " + value, largest.orElse(0));
       }
     }
-  }
-
-  /** Servers that have been silent for a week. A client has no lasting id. */
-  private long gone(Predicate<Report> which) {
-    var servers =
-        which.and(report -> report.values().containsKey("version") && !report.has(STATE, "Client"));
-    return count(servers) - count(servers.and(since(LAST.minusDays(6))));
   }
 
   /**

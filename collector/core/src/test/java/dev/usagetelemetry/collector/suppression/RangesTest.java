@@ -50,7 +50,9 @@ class RangesTest {
     return new Ranges(
         TWENTY,
         IntStream.range(0, sizes.length).mapToObj(partition::get).toList(),
-        partition.divideYes(groups(critical, sizes[0] - critical), Completeness.COMPLETE));
+        partition.divideYes(groups(critical, sizes[0] - critical), Completeness.COMPLETE).stream()
+            .map(Survey::yes)
+            .toList());
   }
 
   private static List<Partition.Group> groups(int... sizes) {

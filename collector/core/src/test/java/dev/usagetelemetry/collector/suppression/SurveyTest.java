@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.logic.Ternary;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,11 +66,19 @@ class SurveyTest {
     var parts = List.of(group(0), group(2));
 
     assertThat(partition(1, 2, 0, 5).divideYes(parts, Completeness.COMPLETE))
-        .map(SurveyTest::count)
+        .map(each -> count(each.yes()))
         .containsExactly(0L, 2L);
     assertThat(partition(1, 2, 1, 5).divideYes(parts, Completeness.COMPLETE))
-        .map(SurveyTest::count)
+        .map(each -> count(each.yes()))
         .containsExactly(null, 2L);
+  }
+
+  @Test
+  void a_zero_is_unknown_only_if_replaced_servers_have_a_kind_of_risk_that_no_active_one_has() {
+    var nobody = partition(1, 0, 0, 5).survey(Completeness.COMPLETE);
+
+    assertThat(nobody.besideReplaced(Set.of("low"), Set.of("low")).isAllClear()).isTrue();
+    assertThat(nobody.besideReplaced(Set.of("low"), Set.of("high")).yes().isUnknown()).isTrue();
   }
 
   private static Partition partition(int minGroup, int yes, int unknown, int no) {

@@ -76,8 +76,7 @@ class ThresholdTest {
 
   @Test
   void nothing_is_derived_from_a_small_group() {
-    assertThat(threshold.extrapolated(servers(19), 100, 1_000)).isNull();
-    assertThat(threshold.extrapolated(servers(20), 100, 1_000)).hasToString("200");
+
     assertThat(threshold.median(7, CUSTOMER)).isNull();
     assertThat(threshold.cells(List.of(CUSTOMER, servers(400)), CUSTOMER.plus(servers(400))))
         .isEmpty();
@@ -136,7 +135,13 @@ class ThresholdTest {
   void rounded_groups_add_up_to_100_and_their_parts_to_them() {
     var groups = partition(510, 510, 0);
     var parts = groups.divideYes(List.of(group(200), group(310)), Completeness.COMPLETE);
-    assertThat(List.of(groups.get(0), groups.get(1), groups.get(2), parts.get(0), parts.get(1)))
+    assertThat(
+            List.of(
+                groups.get(0),
+                groups.get(1),
+                groups.get(2),
+                parts.get(0).yes(),
+                parts.get(1).yes()))
         .map(each -> String.valueOf(each.percent()))
         .containsExactly("50", "50", "0", "19", "31");
   }

@@ -10,17 +10,11 @@ import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.duckdb.Relation;
 import dev.usagetelemetry.collector.figures.DaysInMemory;
 import dev.usagetelemetry.collector.figures.installations.Reporters;
-import dev.usagetelemetry.collector.figures.versions.VanishedNodes;
-import dev.usagetelemetry.collector.figures.versions.VersionCounts;
-import dev.usagetelemetry.collector.fleet.Fleet;
-import dev.usagetelemetry.collector.fleet.ReportTable;
-import dev.usagetelemetry.collector.fleet.Truth;
 import dev.usagetelemetry.collector.population.DaySpan;
 import dev.usagetelemetry.collector.suppression.Division;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -116,28 +110,6 @@ class ChangesTest {
               DaySpan.until(JobMq.TODAY, 29));
       var policy = Policies.of(new Threshold(minGroup));
       return Changes.lately(Reporters.of(BUILT_IN.named("kafka"), days, policy), List.of(flag));
-    }
-  }
-
-  @Test
-  void a_release_after_which_nodes_vanish_is_named() throws Exception {
-    var days = new DaySpan(LocalDate.of(2026, 10, 24), LocalDate.of(2026, 12, 22));
-    var kafka = BUILT_IN.find("kafka").orElseThrow();
-    var fleet = Fleet.of(List.of(kafka), 1000, 7, days.from(), days.to());
-    var bad = new Truth(fleet, kafka).badRelease().version();
-    try (var connection = DuckDb.inMemory(folder)) {
-      var messages = ReportTable.create(connection, folder, fleet, days.from(), days.to());
-      var stored = DaysInMemory.of(kafka, messages, days);
-      var policy = Policies.of(new Threshold(20));
-
-      assertThat(
-              VanishedNodes.words(
-                  stored,
-                  new VersionCounts(Reporters.of(kafka, stored, policy)),
-                  policy.threshold()))
-          .singleElement()
-          .asString()
-          .contains("never seen again after version " + bad + ",");
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.figures.inventory;
 
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNKNOWN;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.toSet;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.duckdb.DuckDb;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,19 @@ public record Census(
               alike.mayBeOutdated() ? answer.or(Ternary.UNKNOWN) : answer, alike.nodes()));
     }
     return Survey.sum(parts, completeness);
+  }
+
+  /**
+   * Returns a count of a risk, whose zero is unknown if a version has it only on replaced servers.
+   */
+  Survey besideReplaced(Survey active, Function<Alike, Ternary> hasRisk) {
+    Function<List<Alike>, Set<String>> versions =
+        nodes ->
+            nodes.stream()
+                .filter(each -> hasRisk.apply(each) == Ternary.YES)
+                .map(Alike::version)
+                .collect(toSet());
+    return active.besideReplaced(versions.apply(byVersion), versions.apply(replaced));
   }
 
   /**
@@ -198,9 +213,7 @@ public record Census(
   }
 
   private static List<Alike> replaced(Reporters reporters, Products products) throws SQLException {
-    return reporters.messages().hasStoredKeys()
-        ? alike(reporters, products, combinations(reporters, reporters.active().uncounted()))
-        : List.of();
+    return alike(reporters, products, combinations(reporters, reporters.active().replaced()));
   }
 
   private static List<Combination> combinations(Reporters reporters, Relation nodes)

@@ -9,7 +9,6 @@ import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.figures.inventory.Census.Alike;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
-import dev.usagetelemetry.collector.logic.Ternary;
 import dev.usagetelemetry.collector.population.Messages;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
 import dev.usagetelemetry.collector.release.VersionOrder;
@@ -154,21 +153,14 @@ public final class InventoryMaker {
           .distinct()
           .forEach(place -> places.computeIfAbsent(place, _ -> new ArrayList<>()).add(alike));
     }
-    var mayLackInsecure = !answers.to(Question.INSECURE, census, day).isComplete();
-    var replacedInsecure =
-        census.replaced().stream()
-            .filter(each -> each.insecure() == Ternary.YES)
-            .map(Alike::version)
-            .toList();
+
     return places.entrySet().stream()
         .map(each -> {
           var security = census.survey(each.getValue(), Alike::insecure);
-          var wasInsecure =
-              security.isAllClear() && replacedInsecure.contains(each.getKey().version());
           return item(
               each.getKey(),
               each.getValue(),
-              security.incompleteIf(mayLackInsecure || wasInsecure),
+              census.besideReplaced(security, Alike::insecure),
               day);
         });
   }

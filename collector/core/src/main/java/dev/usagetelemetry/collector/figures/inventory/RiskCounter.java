@@ -27,8 +27,7 @@ public final class RiskCounter {
 
   /**
    * Counts a product's nodes that have a risk, lack it, or cannot be checked. Unless the census
-   * already has these counts, support is judged as of {@code day}. If only a replaced server has
-   * the risk, the count is incomplete, so that it does not read as zero.
+   * already has these counts, support is judged as of {@code day}.
    */
   Survey to(Question question, Census census, LocalDate day) {
     Function<Alike, Ternary> hasRisk = each -> answer(question, census.product().id(), each, day);
@@ -36,9 +35,7 @@ public final class RiskCounter {
         requireNonNullElseGet(
             census.withComponents().get(question),
             () -> census.survey(asked(question, census, day), hasRisk));
-    return active.incompleteIf(
-        active.isAllClear()
-            && census.replaced().stream().map(hasRisk).anyMatch(Ternary.YES::equals));
+    return census.besideReplaced(active, hasRisk);
   }
 
   private List<Alike> asked(Question question, Census census, LocalDate day) {
