@@ -118,7 +118,7 @@ final class QueryCommand implements Callable<Integer> {
   private static void describe(ReadyQuery ready) {
     System.out.printf(
         "%-16s %s%s%n",
-        ready.name(), ready.about(), ready.needsNodes() ? " (needs --min-group 1)" : "");
+        ready.name(), ready.about(), ready.isPrivate() ? " (needs --min-group 1)" : "");
   }
 
   private ResultTable answer(String sql, boolean isReady, DataFolder messages, Products products)
@@ -127,6 +127,9 @@ final class QueryCommand implements Callable<Integer> {
 
     DayNotes.future(messages, today).ifPresent(this::print);
     var policy = figureOptions.policy(products);
+    if (!policy.threshold().hidesNothing()) {
+      Query.omissions(sql).forEach(each -> spec.commandLine().getErr().println("query: " + each));
+    }
     // Compute figures only for the chosen product. The files of other products are not read, so
     // their days would be reported as damaged.
     var chosen = product == null ? products : products.only(List.of(product));

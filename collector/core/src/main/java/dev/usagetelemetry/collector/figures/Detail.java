@@ -30,13 +30,7 @@ public enum Detail {
   private List<Table> tables() {
     return switch (this) {
       case BARS ->
-          List.of(
-              ChartExport.GROUPS,
-              FieldExport.CROSSES,
-              FieldExport.TOTALS,
-              Exports.CHANGES,
-              InventoryExport.FLEET_ANSWERS,
-              InventoryExport.FLEET_JAVA);
+          List.of(ChartExport.GROUPS, FieldExport.CROSSES, FieldExport.TOTALS, Exports.CHANGES);
       case CHANGES -> List.of(Exports.CHANGES);
       case DEPRECATIONS -> DeprecationExport.TABLES;
       case FIELD_TRENDS -> List.of();

@@ -41,7 +41,7 @@ public final class Exports {
           new Column("day", "DATE", "of the groups"),
           new Column("nodes", "BIGINT", "that reported on that day"));
 
-  static final Table CHANGES =
+  public static final Table CHANGES =
       new Table(
           "changes",
           "What has changed since a month before",

@@ -9,14 +9,11 @@ import dev.usagetelemetry.collector.figures.inventory.Inventory;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Item;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.RiskCounts;
 import dev.usagetelemetry.collector.release.Support;
-import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Grouping;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,22 +83,11 @@ record AllProducts(Figures figures, Inventory inventory) {
     }
   }
 
-  record JavaLine(Cell version, CountRange nodes, CountRange percent, Cell support) {}
+  record JavaLine(Cell version, Figure nodes, Figure percent, Cell support) {}
 
-  /**
-   * Returns the view model, or null if there is no inventory, or if a public page has a single
-   * product, whose own section says the same.
-   */
   static @Nullable AllProducts of(Figures figures) {
     var inventory = figures.inventory();
-    return inventory == null
-            || (!figures.threshold().hidesNothing() && figures.products().size() < 2)
-        ? null
-        : new AllProducts(figures, inventory);
-  }
-
-  boolean hidesNothing() {
-    return figures.threshold().hidesNothing();
+    return inventory == null ? null : new AllProducts(figures, inventory);
   }
 
   Figure unrecognizedPercent() {
@@ -123,7 +109,6 @@ record AllProducts(Figures figures, Inventory inventory) {
   List<Top> tops() {
     return inventory.answers().stream()
         .filter(answer -> answer.question() != Inventory.Question.EXPOSED)
-        .filter(answer -> hidesNothing() || answer.yes() != null || answer.fewerThan() != null)
         .map(Top::new)
         .toList();
   }
@@ -144,42 +129,19 @@ record AllProducts(Figures figures, Inventory inventory) {
         .toList();
   }
 
-  /** Returns whether a product's chart hides a small group, so that some numbers are ranges. */
-  boolean isApproximate() {
-    return Stream.concat(
-            inventory.versions().stream().map(Item::range),
-            inventory.java().stream().map(Inventory.Java::range))
-        .anyMatch(range -> !range.least().equals(range.most()));
-  }
-
-  /**
-   * Returns the rows of the table of Java. The row "other" has the nodes that are in no other row.
-   */
   List<JavaLine> javas() {
-    var all = inventory.nodes();
-    var isExact =
-        inventory.java().stream()
-            .allMatch(java -> java.range().equals(CountRange.exact(java.nodes())));
-    var named =
-        inventory.java().stream()
-            .filter(java -> isExact || !java.version().equals(Grouping.OTHER))
-            .toList();
-    var percents = figures.threshold().percents(named.stream().map(Inventory.Java::nodes).toList());
+    var percents =
+        figures.threshold().percents(inventory.java().stream().map(Inventory.Java::nodes).toList());
     var lines = new ArrayList<JavaLine>();
-    for (var java : named) {
-      var percent =
-          isExact ? CountRange.exact(percents.get(lines.size())) : java.range().percentOf(all);
+    for (var java : inventory.java()) {
       var support = Cell.of(java.support(), java.supportEnds());
-      lines.add(new JavaLine(Cell.of(java.version()), java.range(), percent, support));
-    }
-    var rest = CountRange.sum(named.stream().map(Inventory.Java::range).toList()).restOf(all);
-    if (!rest.most().isZero()) {
-      lines.add(new JavaLine(Cell.of(Grouping.OTHER), rest, rest.percentOf(all), Cell.of(null)));
+      lines.add(
+          new JavaLine(Cell.of(java.version()), java.nodes(), percents.get(lines.size()), support));
     }
     return lines;
   }
 
-  /** Returns the notes about products whose messages are missing, or whose nodes are left out. */
+  /** Returns the notes about products whose messages are missing. */
   List<String> notes() {
     var included = servers().stream().map(line -> line.item().product()).toList();
     return figures.products().stream()

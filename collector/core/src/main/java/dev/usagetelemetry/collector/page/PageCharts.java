@@ -47,7 +47,7 @@ final class PageCharts {
         charts.add(chart.addingUp(threshold));
       }
     }
-    var tables = new ChartTables(section.format(), section.total(), section.usersAreLowerBounds());
+    var tables = new ChartTables(section.format(), section.usersAreLowerBounds());
     return product.withCharts(
         charts.stream().map(tables::of).toList(),
         product.crosses().stream().map(tables::of).toList(),

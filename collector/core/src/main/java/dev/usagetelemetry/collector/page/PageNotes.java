@@ -89,7 +89,7 @@ record PageNotes(List<Note> notes, List<String> above, LocalDate today) {
             isIncluded
                 ? (isStop(note) || note.cause() == Note.Cause.FEW_MESSAGES)
                     && !above.contains(note.words())
-                : isStop(note) || note.cause() == Note.Cause.LARGE_INSTALLATION);
+                : isStop(note));
     return words.stream()
         .map(each -> product.name() + (isIncluded ? ": " : " is not counted here. ") + each)
         .toList();

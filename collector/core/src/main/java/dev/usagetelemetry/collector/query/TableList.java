@@ -2,6 +2,7 @@ package dev.usagetelemetry.collector.query;
 
 import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.chart.Table;
+import dev.usagetelemetry.collector.figures.inventory.InventoryExport;
 import dev.usagetelemetry.collector.schema.Product;
 import dev.usagetelemetry.collector.schema.SchemaField;
 import java.util.ArrayList;
@@ -14,9 +15,10 @@ public final class TableList {
   public static String text() {
     var text = new StringBuilder();
     Exports.TABLES.stream()
-        .filter(table -> !table.isInternal())
+        .filter(table -> !table.isInternal() && !InventoryExport.TABLES.contains(table))
         .forEach(table -> describe(table, text));
     text.append("With --min-group 1:\n\n");
+    InventoryExport.TABLES.forEach(table -> describe(table, text));
     describe(NodeTables.NODES, text);
     return text.append("For the table of a product, add --product NAME\n").toString();
   }

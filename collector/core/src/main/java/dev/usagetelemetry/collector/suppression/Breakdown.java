@@ -93,14 +93,6 @@ public final class Breakdown {
     return count == null || rounder.hidesNodes() ? null : new Figure(count.shown());
   }
 
-  /** Returns the bounds for the true number of nodes in a group, which may be a hidden one. */
-  public CountRange range(String label) {
-    var count = shown.get(label);
-    return count == null
-        ? CountRange.of(0, total - shown.values().stream().mapToLong(Rounded::least).sum())
-        : CountRange.of(count.least(), count.most());
-  }
-
   /**
    * Returns a group's share of all nodes. If the group has no published number, the share says only
    * "fewer than" the minimum group size.
@@ -108,22 +100,14 @@ public final class Breakdown {
   public Proportion share(String label) {
     var count = shown.get(label);
     if (count == null || rounder.hidesNodes()) {
-      return rounder.hidden(Rounded.exact(total));
+      return rounder.hidden(groups.other, Rounded.exact(total));
     }
     // Rounded counts may not add up to the total, so their own sum can serve as the base of the
     // percentages.
     var sum = shown.values().stream().mapToLong(Rounded::shown).sum();
     var whole = blurred == null && !groups.large.isEmpty() ? sum : total;
     var percent = new Figure(count.shown()).percentOf(new Figure(whole));
-    return rounder.proportion(count, new Rounded(whole, total, total), percent);
-  }
-
-  /**
-   * Returns the number of all nodes, including those of a hidden group. It may be 0 if no group has
-   * a published number.
-   */
-  public Figure total() {
-    return new Figure(total);
+    return rounder.bar(count, new Rounded(whole, total, total), percent);
   }
 
   /**
@@ -132,6 +116,11 @@ public final class Breakdown {
    */
   public Breakdown next(Map<String, Headcount> nodes) {
     return Grouping.of(rounder.minGroup(), Integer.MAX_VALUE, nodes).breakdown(rounder, blurred);
+  }
+
+  /** Returns a copy that names the groups, but has no numbers. */
+  Breakdown withoutCounts() {
+    return new Breakdown(new Rounder(rounder.minGroup(), true), groups, shown, blurred, total);
   }
 
   /**
@@ -158,7 +147,7 @@ public final class Breakdown {
    * Returns this day's input for a line chart: for each large group, the nodes inside and outside
    * that group.
    */
-  public Map<String, Trend.Day> points() {
+  Map<String, Trend.Day> points() {
     var minGroup = rounder.minGroup();
     var points = new HashMap<String, Trend.Day>();
     for (var cell : cells) {
@@ -179,50 +168,5 @@ public final class Breakdown {
       }
     }
     return points;
-  }
-
-  /**
-   * Returns the percentage of all nodes that are in a subset, as a whole number. Bars that lie
-   * wholly in the subset count exactly, because the chart shows them anyway. The subset's other
-   * nodes are rounded.
-   *
-   * @param with the nodes in the subset, by their labels before small groups were merged
-   * @param without all other nodes
-   * @return null if the subset has too few installations, or if rounding makes the percentage too
-   *     imprecise
-   */
-  public @Nullable Figure percent(Map<String, Headcount> with, Map<String, Headcount> without) {
-    var whole = 0L;
-    var some = Headcount.NONE;
-    var others = Headcount.NONE;
-    for (var cell : cells) {
-      var inside = in(cell.label(), with);
-      var outside = in(cell.label(), without);
-      if (outside.count() == 0) {
-        whole += inside.count();
-      } else if (inside.count() > 0) {
-        some = some.plus(inside);
-        others = others.plus(outside);
-      }
-    }
-    if (cells.isEmpty() || (whole == 0 && some.isSmall(rounder.minGroup()))) {
-      return null;
-    }
-    var part = rounder.part(some, others, Rounded.exact(some.count() + others.count()));
-    var share = rounder.proportion(part.plus(whole), Rounded.exact(total)).inWholePercent();
-    return share.percentAtMost() == null ? share.percent() : null;
-  }
-
-  /**
-   * Adds up those of the given nodes that fall into the bar with this label, including the nodes of
-   * small groups that were merged into that bar.
-   */
-  private Headcount in(String label, Map<String, Headcount> nodes) {
-    var rest = blurred().orElse(Grouping.OTHER);
-    return Headcount.sum(
-        nodes.entrySet().stream()
-            .filter(each -> label.equals(shown.containsKey(each.getKey()) ? each.getKey() : rest))
-            .map(Map.Entry::getValue)
-            .toList());
   }
 }

@@ -49,14 +49,14 @@ public final class Histograms {
 
   /**
    * Returns a histogram for each numeric SQL expression. Its keys are the lower ends of ranges (1,
-   * 2, 5, 10, 20 and so on), or {@link #MISSING} for NULL.
+   * 2, 5, 10, 20 and so on), or {@link #MISSING} for NULL. Each number below {@code exactBelow} is
+   * a key of its own.
    */
-  static List<Map<String, Headcount>> ofSteps(Relation nodes, List<String> numbers)
+  static List<Map<String, Headcount>> ofSteps(Relation nodes, List<String> numbers, long exactBelow)
       throws SQLException {
     // Computing a number's histogram range is slow, so the numbers 0 to 99 are first grouped as
     // they are, and mapped to their ranges afterward.
-    var early = "if(raw NOT BETWEEN 0 AND 99, %s, raw)".formatted(Steps.lowerEnd("raw"));
-    return count(nodes, numbers, early, Steps.lowerEnd("value"));
+    return count(nodes, numbers, Steps.lowerEnd("raw", 100), Steps.lowerEnd("value", exactBelow));
   }
 
   private static List<Map<String, Headcount>> count(

@@ -168,7 +168,7 @@ final class Overlaps {
   }
 
   long installations(int division, int group) {
-    return Math.round(installations[division][place(division, group)]);
+    return whole(installations[division][place(division, group)]);
   }
 
   /** Returns a group's installations, counting one with nodes in two groups as a half. */
@@ -182,7 +182,12 @@ final class Overlaps {
   }
 
   long installations() {
-    return Math.round(allInstallations);
+    return whole(allInstallations);
+  }
+
+  /** Rounds a sum of parts of clusters, of which any part is at least one installation. */
+  private static long whole(double parts) {
+    return parts > 0 ? Math.max(1, Math.round(parts)) : 0;
   }
 
   Headcount where(String condition) throws SQLException {

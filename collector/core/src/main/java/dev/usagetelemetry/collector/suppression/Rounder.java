@@ -113,8 +113,29 @@ record Rounder(int minGroup, boolean hidesNodes) {
     return Optional.of(new Rounded(shown, Math.max(minGroup, most - minGroup + 1), most));
   }
 
-  Proportion hidden(Rounded whole) {
-    return new Proportion(null, null, null, new Figure(minGroup), new Figure(whole.shown()));
+  /**
+   * Returns the share of a small group. If it may be larger than it seems, only the whole limits
+   * it.
+   */
+  Proportion hidden(Headcount small, Rounded whole) {
+    var limit = small.mayReach(minGroup) ? whole.shown() + 1 : minGroup;
+    return new Proportion(null, null, null, new Figure(limit), new Figure(whole.shown()));
+  }
+
+  /**
+   * Returns a bar's share. In place of a range, it has the percentage nearest to the given one that
+   * is within 5 points of both ends, if there is such a percentage.
+   */
+  Proportion bar(Rounded part, Rounded whole, Figure percent) {
+    var share = proportion(part, whole, percent);
+    var from = (long) Math.ceil(100.0 * part.most() / whole.least()) - MAX_POINTS_OFF;
+    var to = 100 * part.least() / whole.most() + MAX_POINTS_OFF;
+    return share.percentAtMost() == null || from > to
+        ? share
+        : proportion(
+            part,
+            whole,
+            new Figure(Math.clamp(Math.round(percent.number().doubleValue()), from, to)));
   }
 
   /**

@@ -33,6 +33,15 @@ final class Steps {
   }
 
   /**
+   * Returns the same expression, in which each number below {@code exactBelow} is a step of its
+   * own.
+   */
+  static String lowerEnd(String number, long exactBelow) {
+    return "if(%1$s BETWEEN 0 AND %2$s, %1$s, %3$s)"
+        .formatted(number, exactBelow - 1, lowerEnd(number));
+  }
+
+  /**
    * One bar of a chart of numbers, which covers the values {@code from} to {@code to}, both
    * included.
    */
@@ -54,7 +63,7 @@ final class Steps {
    * @param counts the nodes by the lower end of their step
    * @param unit the text after a number, such as " days"
    */
-  static List<Range> of(int minGroup, Map<Long, Headcount> counts, String unit) {
+  static List<Range> of(int minGroup, Map<Long, Headcount> counts, long exactBelow, String unit) {
     var ranges = new ArrayList<Range>();
     var from = 0L;
     var members = Headcount.NONE;
@@ -72,9 +81,10 @@ final class Steps {
           || rareNeighbors.count() == 0
           || (members.isEnough(minGroup) && rareNeighbors.isEnough(minGroup))) {
         var last = isRare && later.isEmpty() ? LAST : step.getKey();
-        var cell = new Cell(label(from, last, unit), members);
-        ranges.add(new Range(cell, from < 0 ? Long.MIN_VALUE : from, highest(last)));
-        from = highest(last) + 1;
+        var to = last < exactBelow ? last : highest(last);
+        var cell = new Cell(label(from, to, unit), members);
+        ranges.add(new Range(cell, from < 0 ? Long.MIN_VALUE : from, to));
+        from = to + 1;
         members = Headcount.NONE;
       }
     }
@@ -87,8 +97,7 @@ final class Steps {
     return hasEveryValue ? List.of() : ranges;
   }
 
-  private static String label(long from, long lastStep, String unit) {
-    var to = highest(lastStep);
+  private static String label(long from, long to, String unit) {
     if (to == Long.MAX_VALUE) {
       return from < 0 ? "any" : number(from) + unit + " or more";
     }
@@ -102,9 +111,7 @@ final class Steps {
 
   /** Returns the highest value of the range that begins at {@code step}, such as 49 for 20. */
   private static long highest(long step) {
-    if (step <= 0) {
-      return step;
-    }
+
     if (step == LAST) {
       return Long.MAX_VALUE;
     }

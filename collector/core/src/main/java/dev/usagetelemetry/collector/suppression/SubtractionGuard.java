@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * one chart's bar from another's bar that contains it, such as controllers from all brokers, or two
  * disjoint bars from all nodes. If that would leave only a few installations, the later chart is
  * rounded, or left out if they have too many nodes for rounding to hide.
+ *
+ * <p>A public chart has its installations, or else its nodes. A bar with both would mark the few
+ * clusters in it. So would exact nodes alone, as when all other clusters have three nodes.
  */
 public final class SubtractionGuard {
 
@@ -61,15 +64,19 @@ public final class SubtractionGuard {
   /**
    * Returns the charts that may be published together. If two charts would reveal a small group by
    * subtraction, the later one in the list is rounded or left out.
+   *
+   * @param withInstallations whether the charts may count installations
    */
-  public static List<Guarded> of(Relation nodes, List<Division> divisions, Threshold threshold)
+  public static List<Guarded> of(
+      Relation nodes, List<Division> divisions, boolean withInstallations, Threshold threshold)
       throws SQLException {
-    return new SubtractionGuard(nodes, divisions, threshold).guard(divisions);
+    return new SubtractionGuard(nodes, divisions, threshold).guard(divisions, withInstallations);
   }
 
-  private List<Guarded> guard(List<Division> originals) throws SQLException {
+  private List<Guarded> guard(List<Division> originals, boolean mayCountInstallations)
+      throws SQLException {
     var minGroup = rounder.minGroup();
-    var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0);
+    var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0, 0);
     var guarded = new ArrayList<Guarded>();
     // Maps the index of each published chart to the multiple to which its counts are rounded, or to
     // 1 if they are left as they are.
@@ -77,17 +84,20 @@ public final class SubtractionGuard {
     var withInstallations = new BitSet();
     for (var second = 0; second < divisions.size(); second++) {
       var step = 1L;
-      var hasInstallations = divisions.get(second).hasEachNodeOnce();
+      var hasInstallations = mayCountInstallations && divisions.get(second).hasEachNodeOnce();
       for (var first : steps.entrySet()) {
         for (var rest : rests(first.getKey(), second)) {
           hasInstallations &=
               !withInstallations.get(first.getKey()) || !isSmall(rest.installations);
           if (rest.nodes >= Math.max(step, first.getValue()) && isSmall(rest)) {
-            step = rounder.limit(new Headcount(rest.nodes, 0, 0), all);
+            step = rounder.limit(new Headcount(rest.nodes, 0, 0, 0), all);
           }
         }
       }
       var division = originals.get(second);
+      if (!hasInstallations && division.hasEachNodeOnce() && all.count() > all.atLeast()) {
+        step = Math.max(step, minGroup);
+      }
       if (step == 1) {
         steps.put(second, step);
         withInstallations.set(second, hasInstallations);
@@ -146,28 +156,29 @@ public final class SubtractionGuard {
     var minGroup = rounder.minGroup();
     var shares = new ArrayList<@Nullable Proportion>();
     var isApproximate = isDivided;
+    var areAll = LongStream.of(counts).sum() == total && division.nodes().blurred().isEmpty();
+    var tenths = Partition.apportion(LongStream.of(counts).boxed().toList(), areAll ? 1000 : 0);
     for (var group : division.groups()) {
-      var count = numbered.contains(group.value()) ? counts[numbered.indexOf(group.value())] : 0;
+      var place = numbered.indexOf(group.value());
+      var count = place < 0 ? 0 : counts[place];
       var isNearlyAll = isSmall(total - count);
       var isBlurred = division.nodes().blurred().filter(group.value()::equals).isPresent();
       var blur = isBlurred || isNearlyAll ? minGroup / 2 : 0;
       var shown = Math.max(minGroup, (isNearlyAll ? total : count) - blur);
       var most = Math.min(total, shown + blur + (isDivided ? minGroup / 2 : 0));
       var least = Math.max(minGroup, shown - blur);
-      // The nodes of an approximate bar are lowered by more than its installations. If these cannot
-      // follow within their stated error, the chart counts only nodes.
-      var nodes = division.nodes().count(group.value());
-      var possible = nodes == null ? shown : Math.min(shown, nodes.number().longValue());
-      if (shown - possible > minGroup / 2) {
-        return new Guarded(division, List.of(), false);
-      }
-      shown = possible;
-      var percent = new Figure(shown).percentOf(new Figure(total));
-      var bounds = new Rounded(shown, Math.min(shown, least), most);
-      shares.add(count <= 0 ? null : rounder.proportion(bounds, Rounded.exact(total), percent));
+      var percent =
+          areAll && !isNearlyAll
+              ? Figure.ofTenths(tenths[place])
+              : new Figure(shown).percentOf(new Figure(total));
+      shares.add(
+          count <= 0
+              ? null
+              : rounder.bar(new Rounded(shown, least, most), Rounded.exact(total), percent));
       isApproximate |= isNearlyAll && !isBlurred;
     }
-    return new Guarded(division, shares, isApproximate);
+    var nodes = minGroup > 1 ? division.nodes().withoutCounts() : division.nodes();
+    return new Guarded(division.with(division.groups(), nodes), shares, isApproximate);
   }
 
   private List<Rest> rests(int first, int second) {

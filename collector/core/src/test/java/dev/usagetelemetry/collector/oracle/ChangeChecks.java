@@ -40,6 +40,7 @@ final class ChangeChecks {
     var share = SHARE.matcher(sentence.asString());
     var typical = TYPICAL.matcher(sentence.asString());
     if (share.matches()) {
+      verdict.require(world.hidesNothing(), "a field's change on a public page", sentence);
       var before =
           IntStream.of(28, 35, 30)
               .mapToObj(ago -> world.on(world.last().minusDays(ago)))

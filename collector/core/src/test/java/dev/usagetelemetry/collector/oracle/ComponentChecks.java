@@ -39,17 +39,16 @@ final class ComponentChecks {
           GroupChecks.isApproximate(chart)
               && without.least() < world.minGroup()
               && (without.truth() < world.minGroup() || reader.looksBlurred(nodes, all - nodes));
-      if (isBlurred) {
+      if (GroupChecks.isApproximate(chart) || !oracle.knowsAllNodes()) {
         verdict.share(
-            what,
-            row.get(2),
-            row.path(3),
-            active.bar(Unit.NODES, with),
-            Range.exactly((double) all));
-        reader.blurred(what, nodes, all - nodes);
+            what, row.get(2), row.path(3), active.bar(Unit.NODES, with), active.all(Unit.NODES));
       } else {
         verdict.within(what, row.get(1), active.bar(Unit.NODES, with));
         verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) all);
+      }
+      if (isBlurred && oracle.knowsAllNodes()) {
+        reader.blurred(what, nodes, all - nodes);
+      } else if (oracle.knowsAllNodes()) {
         verdict.enough("all but " + what, LongNode.valueOf(all - nodes), rest);
       }
       verdict.enough(what, row.get(1), active.bar(Unit.INSTALLATIONS, with).most());
@@ -85,7 +84,7 @@ final class ComponentChecks {
   void item(JsonNode item) {
     Predicate<Component> which =
         each -> each.id.equals(text(item, "product")) && each.version.equals(text(item, "version"));
-    verdict.require(world.hidesNothing(), "a component's version on a page for others", item);
+
     verdict.within(
         "the inventory's " + item,
         item.path("nodes"),

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.LongNode;
 
@@ -19,7 +20,7 @@ import tools.jackson.databind.node.LongNode;
  */
 final class CuriousReader {
 
-  private record Bar(String name, Predicate<Message> who, JsonNode nodes) {}
+  private record Bar(String name, Predicate<Message> who, Unit unit, JsonNode count) {}
 
   private final Oracle oracle;
   private final World world;
@@ -40,9 +41,8 @@ final class CuriousReader {
     var bars = new ArrayList<List<Bar>>();
     for (var chart : oracle.product.path("charts")) {
       var id = text(chart, "id");
-      if (text(chart, "kind").equals("BARS")
-          && !oracle.hidesNodes()
-          && !id.equals(Component.FIELD)) {
+      if (text(chart, "kind").equals("BARS") && !id.equals(Component.FIELD)) {
+
         bars.add(bars(chart));
       } else if (id.equals("nodes")) {
         oracle.eachDay(
@@ -87,44 +87,67 @@ final class CuriousReader {
   /** Returns the exact bars. Each bar stands for enough, and no rest tells of a small group. */
   private List<Bar> bars(JsonNode chart) {
     var field = text(chart, "id");
+    var unit = GroupChecks.countsInstallations(chart) ? Unit.INSTALLATIONS : Unit.NODES;
     var bars = new ArrayList<Bar>();
-    for (var row : chart.path("rows")) {
-      var label = row.get(0).asString();
+    var numbers = new ArrayList<Long>();
+    for (var label : Oracle.labels(chart)) {
+      var at = numbers.size();
+      var count =
+          unit == Unit.NODES
+              ? chart.path("rows").get(at).get(1)
+              : chart.path("installations").get(at);
       var bar =
           new Bar(
-              field + " " + label, Oracle.group(field, label, Oracle.labels(chart)), row.get(1));
-      verdict.enough(bar.name, bar.nodes, oracle.active.bar(Unit.INSTALLATIONS, bar.who).most());
+              field + " " + label, Oracle.group(field, label, Oracle.labels(chart)), unit, count);
+      verdict.enough(bar.name, count, oracle.active.bar(Unit.INSTALLATIONS, bar.who).most());
+      numbers.add(count.asLong());
       if (!label.equals("other")) {
         bars.add(bar);
       }
     }
-    var numbers =
-        chart
-            .path("rows")
-            .valueStream()
-            .map(row -> row.get(1))
-            .filter(JsonNode::isNumber)
-            .map(JsonNode::asLong)
-            .toList();
+    var nodes = oracle.active.lastingNodes();
     if (!GroupChecks.isApproximate(chart)) {
+      verdict.require(
+          unit == Unit.INSTALLATIONS
+              || numbers.size() == 1
+              || Verdict.installations(nodes, _ -> true) == nodes.size(),
+          "exact nodes beside clusters",
+          field);
       return List.copyOf(bars);
     }
-    blurred(field, Collections.min(numbers), oracle.allNodes - GroupChecks.total(chart));
-    if (GroupChecks.looksRounded(chart, world.minGroup())) {
+    var hidden = Oracle.group(field, "other", Oracle.labels(chart));
+    var rest = oracle.total(unit) - numbers.stream().mapToLong(Long::longValue).sum();
+    // Clusters that are in several bars raise the sum of the installations.
+    if (oracle.knowsAllNodes()
+        && (unit == Unit.NODES || (world.hasIds() && !hasMixedClusters(chart)))) {
+      blurred(field, Collections.min(numbers), rest);
+    }
+    if (unit == Unit.NODES && GroupChecks.looksRounded(chart, world.minGroup())) {
       return List.of();
     }
     // A reader can add the rest to the blurred bar, and gets its exact sum with "other".
-    var rest = oracle.allNodes - GroupChecks.total(chart);
-    var hidden = Oracle.group(field, "other", Oracle.labels(chart));
     return bars.stream()
         .map(bar -> {
           var both = bar.who.or(hidden);
-          var sum = bar.nodes.asLong() + rest;
-          return Verdict.count(oracle.active.lastingNodes(), both) == sum
-              ? new Bar(bar.name + " or other", both, LongNode.valueOf(sum))
+          var sum = bar.count.asLong() + rest;
+          var truth =
+              unit == Unit.NODES ? Verdict.count(nodes, both) : Verdict.installations(nodes, both);
+          return truth == sum
+              ? new Bar(bar.name + " or other", both, unit, LongNode.valueOf(sum))
               : bar;
         })
         .toList();
+  }
+
+  private boolean hasMixedClusters(JsonNode chart) {
+    var nodes = oracle.active.lastingNodes();
+    var labels = Oracle.labels(chart);
+    return Stream.concat(labels.stream(), Stream.of("other"))
+            .distinct()
+            .mapToDouble(label ->
+                Verdict.installations(nodes, Oracle.group(text(chart, "id"), label, labels)))
+            .sum()
+        > Verdict.installations(nodes, _ -> true);
   }
 
   /** A reader may know that all nodes of one bar are in a bar of another chart. */
@@ -137,10 +160,11 @@ final class CuriousReader {
     var members = bars.stream().map(bar -> nodes.stream().filter(bar.who).toList()).toList();
     for (var inner = 0; inner < bars.size(); inner++) {
       for (var outer = 0; outer < bars.size(); outer++) {
-        if (members.get(inner).stream().allMatch(bars.get(outer).who)) {
+        if (bars.get(inner).unit == bars.get(outer).unit
+            && members.get(inner).stream().allMatch(bars.get(outer).who)) {
           verdict.enough(
               bars.get(outer).name + " minus " + bars.get(inner).name,
-              LongNode.valueOf(bars.get(outer).nodes.asLong() - bars.get(inner).nodes.asLong()),
+              LongNode.valueOf(bars.get(outer).count.asLong() - bars.get(inner).count.asLong()),
               Verdict.installations(members.get(outer), bars.get(inner).who.negate()));
         }
       }
@@ -160,7 +184,10 @@ final class CuriousReader {
     var shown = states.stream().filter(group -> group.path("count").asLong(0) > 0).toList();
     for (var group : states) {
       var count = group.path("count").asLong(0);
-      verdict.require(count <= total, "a part exceeds the total of " + total, group);
+      verdict.require(
+          count <= total || (oracle.unit == Unit.NODES && !oracle.knowsAllNodes()),
+          "a part exceeds the total of " + total,
+          group);
       if (oracle.unit == Unit.INSTALLATIONS
           && states.stream().anyMatch(each -> each.path("fewerThan").isNumber())
           && shown.contains(group)) {
@@ -173,7 +200,9 @@ final class CuriousReader {
     for (var feature : oracle.product.path("deprecations")) {
       var week = feature.at("/periods/0");
       verdict.require(
-          total == 0 || week.path("reporting").asLong(0) <= total,
+          total == 0
+              || (oracle.unit == Unit.NODES && !oracle.knowsAllNodes())
+              || week.path("reporting").asLong(0) <= total,
           "a part exceeds the total of " + total,
           week);
       verdict.require(
@@ -216,7 +245,7 @@ final class CuriousReader {
           verdict.require(shown.asLong() <= nodes.size(), "a part exceeds its whole", what);
           // Rounding hides a rest of a few nodes, but not the many nodes of one customer.
           var rest = Verdict.count(nodes, who.negate());
-          var isRounded = rest < world.minGroup() && text(chart, "id").startsWith("trend:");
+          var isRounded = rest < world.minGroup();
           if (rest > 0
               && !isRounded
               && world.seeming(nodes, who.negate()) < world.minGroup() - 1e-6) {
@@ -227,15 +256,14 @@ final class CuriousReader {
     }
   }
 
-  /**
-   * The versions of a day add up to its nodes, or else leave a rest that is large or says nothing.
-   */
+  /** The versions of a day are rounded, or else leave a rest that is large or says nothing. */
   private void subtractVersions(JsonNode chart) {
     for (var row : chart.path("rows")) {
       var day = LocalDate.parse(row.get(0).asString());
       var numbers = row.valueStream().filter(JsonNode::isNumber).map(JsonNode::asLong).toList();
       var rest = GroupChecks.line("version", chart, day, "other");
-      if (!numbers.isEmpty() && world.seeming(world.on(day), rest) < world.minGroup() - 1e-6) {
+      var areRounded = numbers.stream().allMatch(each -> each % world.minGroup() == 0);
+      if (!areRounded && world.seeming(world.on(day), rest) < world.minGroup() - 1e-6) {
         blurred(
             "the versions on " + day,
             Collections.min(numbers),

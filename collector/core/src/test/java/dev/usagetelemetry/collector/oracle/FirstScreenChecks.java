@@ -21,13 +21,13 @@ final class FirstScreenChecks {
 
   private static final Pattern AMOUNT =
       Pattern.compile(
-          "(?:at least )?(?:fewer than (?<few>\\d+) installations(?: at a time)?"
+          "(?:at least )?(?:(?:fewer than (?<few>\\d+)|some) installations(?: at a time)?"
               + "|(?<count>\\d+) of (?<all>\\d+) (?<counted>installation|node|start)s?"
               + "|(?<from>\\d+)(?: to (?<to>\\d+))?% of (?:[\\d,]+ reporting )?(?<unit>installation|node|start)s) (?<what>.*)");
 
   private static final Pattern UNCOUNTED =
       Pattern.compile(
-          "(?:fewer than \\d+|(?:about )?(?<count>[\\d,]+)) other short-lived installations? (?<what>.*)");
+          "(?:fewer than \\d+|some|(?:about )?(?<count>[\\d,]+)) other short-lived installations? (?<what>.*)");
 
   private final Oracle oracle;
   private final Verdict verdict;
@@ -109,7 +109,8 @@ final class FirstScreenChecks {
     } else {
       var figure = JsonMapper.shared().createObjectNode();
       figure.set("atMost", number(amount.group("to")));
-      figure.set("fewerThan", number(amount.group("few")));
+      figure.set(
+          "fewerThan", words.startsWith("some") ? number("1000000") : number(amount.group("few")));
       oracle.share(words, number(amount.group("from")), figure, "atMost", of -> truth(what, of));
     }
   }

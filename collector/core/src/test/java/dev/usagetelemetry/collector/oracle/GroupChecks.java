@@ -15,7 +15,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.LongNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** Judges the nodes by their version and their other fields. */
 final class GroupChecks {
@@ -39,6 +38,10 @@ final class GroupChecks {
     return chart.path("rows").valueStream().mapToLong(row -> row.get(1).asLong()).sum();
   }
 
+  static boolean countsInstallations(JsonNode chart) {
+    return !chart.path("installations").isEmpty();
+  }
+
   void bars(JsonNode chart) {
     var field = text(chart, "id");
     if (!text(chart, "kind").equals("BARS")) {
@@ -46,7 +49,15 @@ final class GroupChecks {
       return;
     }
     var rows = chart.path("rows");
-    if (oracle.hidesNodes()) {
+    if (hidesARest(chart)) {
+      // Without ids, a node is known to be only a part of an installation.
+      var rest = Oracle.group(field, "other", Oracle.labels(chart));
+      verdict.require(
+          active.group(Unit.INSTALLATIONS, rest, rest.negate()).least() < world.minGroup(),
+          "a bar is hidden without a cause",
+          field);
+    }
+    if (oracle.hidesNodes() || (countsInstallations(chart) && !world.hidesNothing())) {
       for (var at = 0; at < rows.size(); at++) {
         verdict.require(
             rows.get(at).valueStream().noneMatch(JsonNode::isNumber),
@@ -60,15 +71,9 @@ final class GroupChecks {
         "all nodes", LongNode.valueOf(oracle.allNodes), active.bar(Unit.NODES, _ -> true));
     var isApproximate = isApproximate(chart);
     verdict.require(
-        isApproximate || total(chart) == oracle.allNodes, "a rest beside the bars of", field);
-    if (hidesARest(chart)) {
-      // Without ids, a node is known to be only a part of an installation.
-      var rest = Oracle.group(field, "other", Oracle.labels(chart));
-      verdict.require(
-          active.group(Unit.INSTALLATIONS, rest, rest.negate()).least() < world.minGroup(),
-          "a bar is hidden without a cause",
-          field);
-    }
+        isApproximate || !oracle.knowsAllNodes() || total(chart) == oracle.allNodes,
+        "a rest beside the bars of",
+        field);
     for (var at = 0; at < rows.size(); at++) {
       var row = rows.get(at);
       var what = field + " " + row.get(0);
@@ -85,7 +90,14 @@ final class GroupChecks {
                     .map(JsonNode::asString)
                     .toList()
                     .indexOf("percent at most"));
-        verdict.share(what, row.get(2), atMost, nodes, Range.exactly((double) oracle.allNodes));
+        verdict.share(
+            what,
+            row.get(2),
+            atMost,
+            nodes,
+            oracle.knowsAllNodes()
+                ? Range.exactly((double) oracle.allNodes)
+                : active.all(Unit.NODES));
       } else {
         verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) total(chart));
       }
@@ -108,6 +120,16 @@ final class GroupChecks {
     var shown = chart.path("installations").path(at);
     verdict.rounded(what, shown, range, isApproximate(chart) ? 2 : 1);
     verdict.enough(what, shown, truth.most());
+    if (world.hasIds() || !world.hidesNothing()) {
+      var percent = chart.path("installationsPercent").path(at);
+      var atMost = chart.path("installationsPercentAtMost").path(at);
+      verdict.require(percent.isNumber() == shown.isNumber(), "a bar without a percentage", what);
+      verdict.share(what + " in percent", percent, atMost, range, active.all(Unit.INSTALLATIONS));
+      verdict.require(
+          !atMost.isNumber() || atMost.asInt() == 99 || atMost.asInt() - percent.asInt() > 10,
+          "a range whose middle would do",
+          what);
+    }
     if (active.isLinked && !text(chart, "words").contains("approximate")) {
       verdict.within(what + ", which pass for exact", shown, range);
     }
@@ -185,8 +207,7 @@ final class GroupChecks {
         (day, series, shown) -> {
           var truth = count(world.on(day), line(field, chart, day, series));
           var what = field + "." + series + " on " + day;
-          var isExact = world.hidesNothing() || (field.equals("version") && !isApproximate(chart));
-          var error = isExact || truth == 0 ? 0 : world.minGroup();
+          var error = world.hidesNothing() || truth == 0 ? 0 : world.minGroup();
           verdict.between(what, shown, Math.max(Math.signum(truth), truth - error), truth + error);
         });
   }
@@ -203,13 +224,6 @@ final class GroupChecks {
               row.get(at),
               oracle.point("versions", day, version).asDouble(0),
               world.on(day).size());
-          var versions = oracle.chart("versions");
-          verdict.share(
-              "the true spread of " + version,
-              row.get(at),
-              MissingNode.getInstance(),
-              Range.exactly(count(world.on(day), line("version", versions, day, version))),
-              Range.exactly(world.on(day).size()));
         }
       }
     }

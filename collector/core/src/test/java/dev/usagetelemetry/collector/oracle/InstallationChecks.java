@@ -44,7 +44,9 @@ final class InstallationChecks {
     var tests =
         Oracle.find(oracle.product.path("headlines"), "id", "tests").path("number").asLong(0);
     var shown = headline.path("number");
-    verdict.fewerThan("installations", shown, headline.path("fewerThan"), all);
+    if (headline.has("fewerThan") || !oracle.mayBeUnlinked()) {
+      verdict.fewerThan("installations", shown, headline.path("fewerThan"), all, false);
+    }
     if (!shown.isNumber()) {
       return;
     }

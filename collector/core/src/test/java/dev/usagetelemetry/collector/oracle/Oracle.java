@@ -33,7 +33,7 @@ final class Oracle {
   /** What the shares count. */
   final Active.Unit unit;
 
-  /** The nodes of the active installations, as the figures have them. */
+  /** The nodes of the active installations. Only an exact page states them. */
   final long allNodes;
 
   /** Whether the page says that it leaves out nodes, now or on earlier days. */
@@ -53,19 +53,27 @@ final class Oracle {
             .filter(note -> text(note, "cause").endsWith("FEW_MESSAGES"))
             .toList()
             .toString();
-    this.allNodes = figures.at("/inventory/nodes").asLong(0);
+
     this.world = world;
     this.verdict = verdict;
     this.product = product;
     this.everybody = world.on(world.last());
     this.isShortLived = world.isShortLived(world.lastShown());
     this.active = new Active(world);
+    this.allNodes =
+        figures.at("/inventory/nodes").asLong(Math.round(active.all(Active.Unit.NODES).truth()));
     this.unit = Active.Unit.of(product.at("/deprecations/0/among").asString());
   }
 
   /** Returns whether the product counts no nodes, because one installation has too many. */
   boolean hidesNodes() {
     return chart("nodes").isMissingNode();
+  }
+
+  /** Returns whether {@link #allNodes} is the very number that the figures were made with. */
+  boolean knowsAllNodes() {
+    var nodes = active.all(Active.Unit.NODES);
+    return world.hidesNothing() || nodes.least() == nodes.most();
   }
 
   /** Returns whether the week of these messages has a thin day, so that a zero may be unknown. */
@@ -103,15 +111,13 @@ final class Oracle {
     verdict.share(what, percent, figure.path(atMost), part.apply(unit), active.all(unit));
     var installations = part.apply(Active.Unit.INSTALLATIONS);
     verdict.enough(what, percent, installations.most());
-    // Without ids, a node is known to be only a part of an installation.
-    verdict.fewerThan(
-        what,
-        percent,
-        figure.path("fewerThan"),
-        new Range(
-            unit == Active.Unit.NODES ? 0 : installations.least(),
-            installations.truth(),
-            installations.most()));
+    verdict.fewerThan(what, percent, figure.path("fewerThan"), installations, mayBeUnlinked());
+  }
+
+  /** Returns whether ids may leave open how many clusters a group's nodes belong to. */
+  boolean mayBeUnlinked() {
+    return world.lately(7).stream().anyMatch(each -> each.members().size() > 1)
+        && (!active.isLinked || !knowsAllNodes() || !world.hasIds());
   }
 
   static Verdict judge(World world, Published published) {
@@ -139,8 +145,8 @@ final class Oracle {
       page = new RiskChecks(oracle).rangesOfStates(page);
       oracle.judgeProduct();
       new ServiceChecks(oracle).judge(published);
-      if (oracle.hidesNodes()) {
-        verdict.require(figures.path("inventory").isNull(), "an inventory of hidden nodes", world);
+      if (!world.hidesNothing()) {
+        verdict.require(figures.path("inventory").isNull(), "an inventory on a public page", world);
       } else {
         new RiskChecks(oracle).inventory(figures.path("inventory"), figures.path("fleet"));
       }
@@ -204,7 +210,10 @@ final class Oracle {
     if (active.isLinked
         && isDominated(active.lastingNodes(), world)
         && active.lastingNodes().size() == active.all(Active.Unit.NODES).most()) {
-      verdict.require(hidesNodes() || allNodes == 0, "nodes beside a large installation", allNodes);
+      verdict.require(
+          hidesNodes() || total(Active.Unit.INSTALLATIONS) == 0,
+          "nodes beside a large installation",
+          allNodes);
     }
     verdict.require(
         !world.hasIds() || product.path("tests").isNull(), "tests apart in spite of ids", world);
@@ -241,7 +250,9 @@ final class Oracle {
       }
     }
     for (var chart : product.path("charts")) {
-      verdict.keys(chart, "id title words kind columns rows installations labels");
+      verdict.keys(
+          chart,
+          "id title words kind columns rows installations installationsPercent installationsPercentAtMost labels");
       switch (text(chart, "id")) {
         case "nodes" ->
             eachDay(

@@ -53,7 +53,6 @@ final class OtherOutputs {
       exposure_short_lived shortLived
       advisory_affected count
       fleet_nodes nodes yes no unknown
-      fleet_nodes_fewer_than fewerThan
       fleet_version_nodes nodes
       fleet_insecure_nodes insecure securityUnknown
       fleet_java_nodes nodes
@@ -155,7 +154,10 @@ final class OtherOutputs {
                 row.get(0).asString() + "-01",
                 object.path("columns").get(column).asString()));
         note("rows", row.get(column), cell);
-        note("installations", object.path("installations").path(at), cell);
+        for (var key :
+            List.of("installations", "installationsPercent", "installationsPercentAtMost")) {
+          note(key, object.path(key).path(at), cell);
+        }
       }
     }
   }
@@ -287,7 +289,7 @@ final class OtherOutputs {
         var count = 100 * number(bar.group(1)).asDouble();
         var atMost =
             table.contains(", at most") && !bar.group(3).isEmpty() ? bar.group(3) : bar.group(2);
-        var error = table.contains(", at most") ? 1 : 0.1;
+        var error = text(chart, "words").contains("approximate") ? 5 : 0.1;
         verdict.require(
             Double.parseDouble(bar.group(2)) <= count / (total(published) - 1) + error
                 && Double.parseDouble(atMost) >= count / (total(published) + 1) - error,

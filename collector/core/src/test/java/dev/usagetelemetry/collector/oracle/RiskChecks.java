@@ -30,8 +30,8 @@ final class RiskChecks {
   private static final Pattern SUPPORT =
       Pattern.compile(
           "(?:of the nodes |installations )?run a version without support"
-              + "(?: \\(short-lived ones among them: (?:fewer than \\d+|([\\d,]+))\\))?"
-              + "(\\. It will be (?:(\\d+)(?: to (\\d+))?%|fewer than (\\d+) installations) in 90 days if nobody updates)?");
+              + "(?: \\(short-lived ones among them: (?:fewer than \\d+|some|([\\d,]+))\\))?"
+              + "(\\. It will be (?:(\\d+)(?: to (\\d+))?%|fewer than (\\d+) installations|(some) installations) in 90 days if nobody updates)?");
 
   private static final Pattern RANGE_OF_STATE =
       Pattern.compile(
@@ -223,12 +223,13 @@ final class RiskChecks {
   void fix(LocalDate day, String advisory, JsonNode percent) {
     var nodes = world.on(day);
     Predicate<Message> who = each -> Releases.AFFECTED.get(advisory).contains(each.version());
-    verdict.share(
+    var truth = count(nodes, who);
+    var error = world.hidesNothing() || truth == 0 || truth == nodes.size() ? 0 : world.minGroup();
+    verdict.between(
         advisory + " on " + day,
         percent,
-        percent.path("no range"),
-        Range.exactly(count(nodes, who)),
-        Range.exactly(nodes.size()));
+        Math.max(Math.signum(truth), Math.floor(100 * (truth - error) / nodes.size())),
+        Math.min(truth < nodes.size() ? 99 : 100, Math.ceil(100 * (truth + error) / nodes.size())));
     verdict.enough(advisory + " on " + day, percent, world.seeming(nodes, who));
   }
 
@@ -269,6 +270,9 @@ final class RiskChecks {
             + active.doubt(oracle.unit)
             + verdict.halfStep()
             + 1);
+    if (words.group(6) != null) {
+      sentence.put("fewerThan", oracle.allNodes + 1);
+    }
     // Without that sentence, the figure in 90 days is the same.
     var soon = words.group(2) == null ? headline : sentence;
     oracle.share(
@@ -322,11 +326,8 @@ final class RiskChecks {
       }
       var who =
           Oracle.group("version", text(item, "version"), versions)
-              .and(world.hidesNothing() ? Message.inGroup(JAVA, text(item, "java")) : _ -> true);
-      verdict.within(
-          "the inventory's " + item,
-          item.path("nodes"),
-          nodes(who).widened(error("version", text(item, "version"))));
+              .and(Message.inGroup(JAVA, text(item, "java")));
+      verdict.within("the inventory's " + item, item.path("nodes"), nodes(who));
       verdict.within(
           "insecure " + item, item.path("insecure"), nodes(who.and(each -> each.uses(INSECURE))));
       verdict.within(
@@ -341,27 +342,16 @@ final class RiskChecks {
         verdict.within(
             "the inventory's Java",
             java.path("nodes"),
-            nodes(Message.inGroup(JAVA, text(java, "version")))
-                .widened(error(JAVA, text(java, "version"))));
+            nodes(Message.inGroup(JAVA, text(java, "version"))));
       }
     }
-    verdict.require(
-        rest == 0
-            || GroupChecks.isApproximate(
-                oracle.chart(oracle.chart(JAVA).isObject() ? JAVA : "version")),
-        "nodes on no Java",
-        rest);
+    verdict.require(rest == 0, "nodes on no Java", rest);
     fleet.path("rows").forEach(this::row);
   }
 
-  /** The inventory repeats the bars of a chart, with their errors. */
-  private double error(String field, String label) {
-    return new GroupChecks(oracle).error(oracle.chart(field), label);
-  }
-
-  /** The truth is between "yes" and its sum with the unknown ones, apart from rounding. */
+  /** The truth is between "yes" and its sum with the unknown ones. */
   private void answer(JsonNode answer) {
-    verdict.keys(answer, "question yes no unknown fewerThan");
+    verdict.keys(answer, "question yes no unknown");
     Map<String, Predicate<Message>> questions =
         Map.of(
             "exposed", each -> each.exposure().equals("affected"),
@@ -371,32 +361,15 @@ final class RiskChecks {
             "unsupported_java", each -> each.number(JAVA) == 8);
     var question = text(answer, "question");
     var who = requireNonNull(questions.get(question), answer::toString);
-    var field =
-        Map.of("insecure", INSECURE, "unsupported", "version", "unsupported_java", JAVA)
-            .getOrDefault(question, "");
-    var off =
-        (List.of("exposed", "unsupported").contains(question) ? verdict.halfStep() : 0)
-            + Oracle.labels(oracle.chart(field)).stream()
-                .mapToDouble(label -> error(field, label))
-                .sum();
+
     var yes = nodes(who);
     var unknown = answer.path("unknown").asInt();
-    verdict.between(
-        "yes in " + answer, answer.path("yes"), Math.signum(yes.least()), yes.most() + off);
+    verdict.between("yes in " + answer, answer.path("yes"), Math.signum(yes.least()), yes.most());
     verdict.require(
-        answer.path("yes").asInt(0) + unknown + 2 * off >= yes.least(),
+        answer.path("yes").asInt(0) + unknown >= yes.least(),
         "a yes is missing from " + yes,
         answer);
-    verdict.between("no in " + answer, answer.path("no"), 0, nodes(who.negate()).most() + off);
-    verdict.enough(
-        "yes in " + answer, answer.path("yes"), active.bar(Unit.INSTALLATIONS, who).most());
-    verdict.enough(
-        "no in " + answer, answer.path("no"), active.bar(Unit.INSTALLATIONS, who.negate()).most());
-    verdict.require(
-        !answer.has("fewerThan")
-            || (yes.most() > 0 && yes.least() < answer.path("fewerThan").asInt()),
-        "too few in",
-        answer);
+    verdict.between("no in " + answer, answer.path("no"), 0, nodes(who.negate()).most());
   }
 
   private void row(JsonNode row) {

@@ -198,7 +198,11 @@ final class UseChecks {
         || installations.least() > 0
         || (installations.truth() == 0 && !oracle.hasThinDay(messages))) {
       verdict.fewerThan(
-          "users of " + what, figure.path("users"), figure.path("fewerThan"), installations);
+          "users of " + what,
+          figure.path("users"),
+          figure.path("fewerThan"),
+          installations,
+          oracle.mayBeUnlinked());
     }
     verdict.require(
         figure.path("users").asInt(1) > 0 || installations.truth() == 0,

@@ -76,15 +76,19 @@ final class Verdict {
   }
 
   /**
-   * A hidden figure is wrong too, unless somebody is behind it, and really too few installations.
+   * A hidden figure is wrong too, unless somebody is behind it, and its limit is true.
+   *
+   * @param mayBeUnlinked whether nodes may count as parts of installations, so that a large group
+   *     may be hidden too
    */
-  void fewerThan(String what, JsonNode count, JsonNode limit, Range installations) {
+  void fewerThan(
+      String what, JsonNode count, JsonNode limit, Range installations, boolean mayBeUnlinked) {
     require(
         count.isNumber()
             ? !limit.isNumber()
-            : limit.asInt(0) == minGroup
+            : (limit.asInt(0) == minGroup || mayBeUnlinked)
                 && installations.most() > 0
-                && installations.least() < minGroup,
+                && installations.least() < limit.asInt(0),
         what + " is " + installations + ", shown as",
         count + ", fewer than " + limit);
   }

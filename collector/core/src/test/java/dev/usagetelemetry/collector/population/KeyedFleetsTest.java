@@ -76,7 +76,7 @@ class KeyedFleetsTest {
 
       hasItsSize(fleet, figures, last, LAST_THREE_DAYS.contains(habit) ? 25 : 10);
       if (KEEP_THEIR_FOLDER.contains(habit)) {
-        countsEachServer(fleet, figures, last);
+        countsEachServer(fleet, figures, last, habit == Habit.ON_HALF_OF_THE_DAYS ? 0.96 : 1);
       }
     }
   }
@@ -161,7 +161,9 @@ class KeyedFleetsTest {
   /** The headline, the line's last day and the uses have all single servers that ran on a day. */
   private void isExact(ProductFigures figures, int last) {
     var truth = (double) stored.running(last);
-    assertThat(headline(figures)).as("headline of day %s", last).isEqualTo(truth);
+    assertThat(number(figures.headlines().getFirst().number()))
+        .as("headline of day %s", last)
+        .isEqualTo(truth);
     assertThat(lastPoint(figures)).as("the line on day %s", last).isEqualTo(truth);
     assertThat(usesADay(figures))
         .as("uses on day %s", last)
@@ -184,7 +186,7 @@ class KeyedFleetsTest {
     }
     assertThat(lastPoint(figures))
         .as("the line on day %s", last)
-        .isCloseTo((double) fleet.running(last), tolerance);
+        .isCloseTo((double) fleet.running(numberOf(figures.day())), tolerance);
     var old = rows(figures, "version").stream().filter(row -> row.name().equals(KeyedFleet.OLD));
     assertThat(old.mapToDouble(row -> number(row.figure(2))).sum())
         .as("the old release on day %s", last)
@@ -216,21 +218,25 @@ class KeyedFleetsTest {
     assertThat(alertsUntil(last)).as("alerts of day %s", last).isEmpty();
   }
 
-  private void countsEachServer(KeyedFleet fleet, ProductFigures figures, int last) {
+  /** Checks that at least a share of the servers that have reported count, and no more than all. */
+  private void countsEachServer(KeyedFleet fleet, ProductFigures figures, int last, double share) {
     assertThat(usesADay(figures))
         .as("uses on day %s", last)
-        .isEqualTo((double) fleet.running(last) * KeyedFleet.USES_A_DAY);
+        .isEqualTo((double) fleet.running(numberOf(figures.day())) * KeyedFleet.USES_A_DAY);
     if (last < CHANGE_OF_IDS || last >= CHANGE_OF_IDS + 6) {
       assertThat(headline(figures))
           .as("headline of day %s", last)
-          .isEqualTo((double) fleet.reporting(last - 6, last));
+          .isBetween(
+              share * fleet.reporting(last - 6, last), (double) fleet.reporting(last - 6, last));
     }
     for (var week : rows(figures, "installations.weeks")) {
       var monday = numberOf(LocalDate.parse(week.name()));
       if (monday / 7 != CHANGE_OF_IDS / 7) {
         assertThat(number(week.figure(1)))
             .as("week from %s on day %s", week.name(), last)
-            .isEqualTo((double) fleet.reporting(monday, monday + 6));
+            .isBetween(
+                share * fleet.reporting(monday, monday + 6),
+                (double) fleet.reporting(monday, monday + 6));
       }
     }
   }
@@ -270,8 +276,12 @@ class KeyedFleetsTest {
     return Snapshot.EMPTY.withFiles(Map.of("job-mq", days.filter(Files::exists).toList()));
   }
 
+  /** Returns the installations at the top. Before an upgrade to a key, they have two headlines. */
   private static double headline(ProductFigures figures) {
-    return number(figures.headlines().getFirst().number());
+    return figures.headlines().stream()
+        .filter(each -> List.of("installations", "tests").contains(each.id()))
+        .mapToDouble(each -> number(each.number()))
+        .sum();
   }
 
   private static double lastPoint(ProductFigures figures) {

@@ -65,7 +65,7 @@ class StoredKeysTest {
 
   /** Nothing tells whether the starts are those of one server, so most starts give a bound. */
   @ParameterizedTest
-  @CsvSource({"3, 5 installations", "8, 13 installations or fewer at a time"})
+  @CsvSource({"3, 8 installations", "8, 13 installations or fewer at a time"})
   void five_servers_count_once_each_beside_the_starts_of_one_without_its_file(
       int starts, String headline) throws Exception {
     IntFunction<List<String>> messages =

@@ -6,6 +6,7 @@ import dev.usagetelemetry.collector.JobMq;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,21 @@ class ProductTableTest {
             1);
 
     assertThat(answer.rows()).containsExactly(List.of(1L, 1L, id(2).toString()));
+  }
+
+  @Test
+  void the_parts_of_a_cluster_with_stored_keys_add_up_to_one_installation() throws Exception {
+    var schema = JobMq.withStoredKeys();
+    schema.withObject("/properties/configuration/properties/clusterSize").put("type", "integer");
+    var product = JobMq.in(folder, schema);
+    var member = "{\"configuration\": {\"clusterSize\": 3},";
+    var messages = Stream.of(1, 2, 3).map(node -> server(node, 0, 0).replaceFirst("\\{", member));
+    product.store(
+        JobMq.TODAY.minusDays(1), Stream.concat(messages, Stream.of(server(4, 0, 0))).toList());
+
+    var answer = product.ask("SELECT round(sum(installations)) FROM \"job-mq\" WHERE active", 1);
+
+    assertThat(answer.rows()).containsExactly(List.of(2.0));
   }
 
   @Test

@@ -86,8 +86,10 @@ final class DeprecationOutputs {
         if (isHidden && week.path("fewerThan").isNull()) {
           // After a thin day, a zero is published as unknown.
           judge.nobody(name + " has unknown users", uses, since, until);
+        } else if (isHidden) {
+          judge.limit(week.path("fewerThan").asLong());
         } else {
-          assertThat(week.path("fewerThan").asInt(0)).isEqualTo(isHidden ? minGroup : 0);
+          assertThat(week.path("fewerThan").isNull()).isTrue();
         }
         if (week.path("percent").isNumber()
             && !week.has("percentAtMost")

@@ -2,7 +2,6 @@ package dev.usagetelemetry.collector.suppression;
 
 import static dev.usagetelemetry.collector.suppression.RandomFleet.LAST;
 import static dev.usagetelemetry.collector.suppression.RandomFleet.STATE;
-import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
@@ -32,9 +31,6 @@ final class Judge {
   private static final Pattern RANGE =
       Pattern.compile("(\\d+)(?: to (\\d+))?(?: days)?( or more)?");
 
-  private static final Pattern SHARE =
-      Pattern.compile(
-          "(.*): (\\d+)(?: to (\\d+))?% of the nodes on \\S+, \\w+ from (\\d+)(?: to (\\d+))?%");
   private static final Pattern SEEN_ONCE = Pattern.compile("(\\d+) of them seen on one day only");
   private static final Pattern AVERAGE =
       Pattern.compile("(\\d+) installations on a typical day, \\w+ from (\\d+)");
@@ -119,12 +115,27 @@ final class Judge {
           "versions.unsupported.fewer_than",
           "versions.ending.fewer_than",
           "versions.affected.fewer_than" ->
-          assertThat(number).isEqualTo(minGroup);
+          limit(number);
       case "versions.affected" ->
           enough(id, count(running(ExposureOutputs.VERSIONS.getOrDefault("affected", List.of()))));
       case "versions.age" -> enough(id, count(isCharted));
       default -> fail("unknown headline " + id);
     }
+  }
+
+  /**
+   * A limit does not follow a hidden group. Only clients, which no id links to a cluster, lift it.
+   */
+  void limit(long number) {
+    var hasClients = nodes(report -> report.has(STATE, "Client")) > 0;
+    assertThat(
+            number == minGroup
+                || (hasClients
+                    && (number == all() + 1
+                        || isBlurred(all() + 1 - number)
+                        || (number - 1) % minGroup == 0)))
+        .as("the limit %d of %d", number, all())
+        .isTrue();
   }
 
   private JsonNode headline(String id) {
@@ -139,7 +150,7 @@ final class Judge {
   /** A headline about versions. Its words name the latest ones. */
   private void ofVersions(String id) {
     var headline = headline(id);
-    var hasBars = countsNodes() || !chart("version").path("installations").isEmpty();
+
     var who =
         version(
             switch (id) {
@@ -154,7 +165,7 @@ final class Judge {
         id,
         headline.path("number").asLong(),
         headline.path("atMost").asLong(0),
-        part(LAST, who, countsNodes(), hasBars ? exactVersions(LAST, bars("version")) : Set.of()));
+        part(LAST, who, countsNodes(), exactVersions()));
   }
 
   void trend(String chart, String series, LocalDate day, long number) {
@@ -163,7 +174,8 @@ final class Judge {
       case "nodes" -> exactly(what, number, on(day));
       case "versions" -> {
         var who = on(day).and(among("version", series, versionsOn(day).keySet()));
-        bar(what, number, who, day, versionsOn(day), "versions");
+        enough(what, Math.min(number, count(who)));
+        fieldTrend("version", series, day, number);
       }
       case "installations" -> enough(what, Math.min(number, count(on(day))));
       case "installations.weeks" ->
@@ -174,17 +186,13 @@ final class Judge {
           sum(chart.substring(chart.indexOf(':') + 1), number, on(day).and(isInUse));
       case "daily:logins" -> sum("logins." + series, number, on(day).and(isInUse));
       case "advisories.spread" ->
-          share(
+          percentOfALine(
               what,
               number,
-              0,
-              part(
-                  day,
-                  version(
-                      ExposureOutputs.VERSIONS.get(
-                          series + (series.endsWith("1") ? " critical" : " low"))),
-                  true,
-                  exactVersions(day, versionsOn(day))));
+              day,
+              version(
+                  ExposureOutputs.VERSIONS.get(
+                      series + (series.endsWith("1") ? " critical" : " low"))));
       default -> fail("unknown chart " + chart);
     }
   }
@@ -201,11 +209,12 @@ final class Judge {
           isCharted
               .and(who.negate())
               .and(whole == all() ? _ -> true : version(ExposureOutputs.VERSIONS.get("affected")));
-      var exact = exactVersions(LAST, bars("version"));
+      var exact = exactVersions();
       var areBars =
-          exact.stream()
-              .map(bar -> isCharted.and(among("version", bar, exact)))
-              .allMatch(bar -> nodes(bar.and(who)) == 0 || nodes(bar.and(who.negate())) == 0);
+          !exact.isEmpty()
+              && exact.stream()
+                  .map(bar -> isCharted.and(among("version", bar, exact)))
+                  .allMatch(bar -> nodes(bar.and(who)) == 0 || nodes(bar.and(who.negate())) == 0);
       // It may have to absorb those without a version, if they are a few installations.
       var unknown = running(List.of("absent"));
       var absorbs =
@@ -216,22 +225,6 @@ final class Judge {
       assertThat(areBars || absorbs || isRounded(number, whole, rest))
           .as("%d of %d that run %s are rounded", number, whole, versions)
           .isTrue();
-    }
-  }
-
-  /** The nodes with one of some versions. They do not give away the many nodes of a small rest. */
-  void exposedNodes(List<String> versions, long number) {
-    if (number > 0) {
-      enough("the nodes that run " + versions, count(running(versions)));
-      var rest = isCharted.and(running(versions).negate());
-      if (count(rest) < minGroup && nodes(rest) > 0) {
-        assertThat(
-                number == minGroup
-                    || number == nodes(isCharted) - minGroup / 2
-                    || (nodes(isCharted) + 1 - number) % minGroup == 0)
-            .as("%d of %d do not follow the rest", number, nodes(isCharted))
-            .isTrue();
-      }
     }
   }
 
@@ -270,20 +263,6 @@ final class Judge {
     }
   }
 
-  /**
-   * A limit on the nodes of a few installations. It is true, and does not follow their number: it
-   * is the smallest group, the nodes of that many average installations, or all nodes.
-   */
-  void limitOfNodes(List<String> versions, long limit) {
-    var hidden = running(versions);
-    var average = (double) nodes(isCharted) / count(isCharted);
-    var allowed = List.of((long) minGroup, minGroup * Math.round(average), nodes(isCharted));
-    assertThat(count(hidden)).as("installations below the limit").isLessThan(minGroup);
-    assertThat(limit)
-        .as("the limit on %d nodes", nodes(hidden))
-        .isEqualTo(allowed.stream().filter(each -> nodes(hidden) < each).findFirst().orElseThrow());
-  }
-
   int minGroup() {
     return minGroup;
   }
@@ -309,9 +288,21 @@ final class Judge {
   }
 
   /** A point on the curve of a release. */
-  void spread(String version, long days) {
+  void spread(String version, long days, long percent) {
     var day = RandomFleet.released(version).plusDays(days);
-    enough(version + " on " + day, count(on(day).and(having("version", version))));
+    percentOfALine(version + " on " + day, percent, day, having("version", version));
+  }
+
+  /** The percentage is that of a rounded count, which is at most one smallest group off. */
+  private void percentOfALine(String what, long percent, LocalDate day, Predicate<Report> who) {
+    var truth = nodes(on(day).and(who));
+    var all = nodes(on(day));
+    noneOrEnough(what, on(day).and(who));
+    var rounded =
+        LongStream.rangeClosed(Math.max(0, truth - minGroup), truth + minGroup)
+            .filter(count ->
+                count % minGroup == 0 || isBlurred(all - count) || (count == all && truth == all));
+    assertThat(rounded.map(count -> wholePercent(count, all)).toArray()).as(what).contains(percent);
   }
 
   void group(String field, String value, long nodes) {
@@ -323,7 +314,7 @@ final class Judge {
       }
     } else {
       var bars = field.equals("components") ? Map.of(value, nodes) : bars(field);
-      bar(what, nodes, members, LAST, bars, field);
+      bar(what, nodes, this::nodes, members, bars, field);
     }
   }
 
@@ -334,15 +325,23 @@ final class Judge {
   private void bar(
       String what,
       long number,
+      ToLongFunction<Predicate<Report>> size,
       Predicate<Report> who,
-      LocalDate day,
       Map<String, Long> bars,
       String chart) {
-    var rest = nodes(on(day)) - bars.values().stream().mapToLong(Long::longValue).sum();
+    var day = LAST;
+    var rest = size.applyAsLong(on(day)) - bars.values().stream().mapToLong(Long::longValue).sum();
     var isSmallRest =
         count(on(day).and(who.negate())) < minGroup && nodes(on(day).and(who.negate())) > 0;
-    if (!isApproximate(chart) || (chart.equals("components") && !isSmallRest)) {
-      exactly(what, number, who);
+    if (!isApproximate(chart)) {
+      assertThat(number).as(what).isEqualTo(size.applyAsLong(who));
+      enough(what, count(who));
+      assertThat(
+              countsInstallations(chart)
+                  || nodes(isCharted) == active()
+                  || nodes(who) == nodes(isCharted))
+          .as("%s has exact nodes beside clusters", what)
+          .isTrue();
       noneOrEnough("all but " + what, on(day).and(who.negate()));
       return;
     }
@@ -352,8 +351,6 @@ final class Judge {
             areRounded
                 || bars.containsValue((long) minGroup)
                 || isBlurred(rest)
-                || (chart.equals("versions")
-                    && count(on(day).and(among("version", "other", bars.keySet()))) >= minGroup)
                 || (rest == 0 && !isSmallRest))
         .as("%s leaves %d beside %s", what, rest, bars)
         .isTrue();
@@ -371,28 +368,20 @@ final class Judge {
     return chart(chart).path("words").asString("").contains("approximate");
   }
 
-  /** Returns whether some nodes are in none of the bars of a chart. */
-  boolean hidesABar(String chart) {
-    var bars = bars(chart).keySet();
-    return !bars.isEmpty()
-        && !bars.contains("other")
-        && nodes(isCharted.and(among(chart, "other", bars))) > 0;
-  }
-
   /**
-   * Returns the versions whose exact nodes a reader knows. A blurred one is known only with
-   * "other".
+   * Returns the versions whose exact size a reader knows in the unit of the risks. A blurred one is
+   * known only with "other".
    */
-  private Set<String> exactVersions(LocalDate day, Map<String, Long> bars) {
+  private Set<String> exactVersions() {
+    if (countsNodes() || !countsInstallations("version")) {
+      return Set.of();
+    }
+    var bars = bars("version");
     var exact = new HashSet<>(bars.keySet());
-    if (count(on(day).and(among("version", "other", bars.keySet()))) >= minGroup) {
-      // A version whose line has a gap is known only together with the hidden ones.
-      exact.add("other");
-    } else if (!bars.isEmpty()
-        && bars.values().stream().mapToLong(Long::longValue).sum() != nodes(on(day))) {
+    if (isApproximate("version")) {
       exact.remove(
           bars.keySet().stream()
-              .filter(bar -> bars.get(bar) != nodes(on(day).and(having("version", bar))))
+              .filter(bar -> bars.get(bar) != count(isCharted.and(having("version", bar))))
               .findAny()
               .orElse(Collections.min(bars.keySet(), Comparator.comparing(bars::get))));
       exact.add("other");
@@ -400,10 +389,19 @@ final class Judge {
     return exact;
   }
 
+  boolean countsInstallations(String chart) {
+    return !chart(chart).path("installations").isEmpty();
+  }
+
   void installations(String field, String value, long installations) {
-    enough(
+    var members = isCharted.and(among(field, value, bars(field).keySet()));
+    bar(
         "installations of " + field + " " + value,
-        Math.min(installations, count(isCharted.and(having(field, value)))));
+        installations,
+        this::count,
+        members,
+        bars(field),
+        field);
   }
 
   void cross(String field, String value, String by, String byValue, long nodes) {
@@ -488,48 +486,12 @@ final class Judge {
   void change(String sentence) {
     var words = sentence.replaceAll("(?<=\\d),(?=\\d{3})", "");
 
-    var share = SHARE.matcher(words);
     var average = AVERAGE.matcher(words);
-    if (share.matches()) {
-      var who = group(share.group(1));
-      for (var day : List.of(LAST, LAST.minusDays(30))) {
-        var at = day.equals(LAST) ? 2 : 4;
-        var atMost = Long.parseLong(requireNonNullElse(share.group(at + 1), "0"));
-        share(words, Long.parseLong(share.group(at)), atMost, part(day, who, true, Set.of()));
-      }
-    } else if (average.matches()) {
+    if (average.matches()) {
       enough(words, Math.min(Long.parseLong(average.group(1)), Long.parseLong(average.group(2))));
     } else {
       fail("unknown sentence: " + words);
     }
-  }
-
-  /** The nodes of the bar that a sentence names by its chart's title and its label. */
-  private Predicate<Report> group(String name) {
-    for (var chart : product.path("charts")) {
-      var field = chart.path("id").asString();
-      var title = field.equals("version") ? "Version" : chart.path("title").asString();
-      for (var at = 0; at < chart.path("rows").size(); at++) {
-        var value = chart.path("rows").get(at).get(0).asString();
-        if (name.equals(title + " " + chart.path("labels").path(at).asString(value))) {
-          return having(field, value);
-        }
-      }
-    }
-    return fail("unknown group " + name);
-  }
-
-  /**
-   * A count of the inventory. It must be the sum of some bars of a product's chart, or else a
-   * reader could subtract the two.
-   *
-   * @param bars the nodes of each value that it claims to count
-   */
-  void inventory(String field, Map<String, Long> bars, long nodes) {
-    var what = "the inventory's " + field + " " + bars.keySet();
-    assertThat(nodes).as(what).isEqualTo(bars.values().stream().mapToLong(Long::longValue).sum());
-    noneOrEnough(what, nodes);
-    bars.forEach((_, count) -> enough(what, count));
   }
 
   /** The mere name of a value tells that somebody has it. */
@@ -583,14 +545,19 @@ final class Judge {
     return part == 0 ? 0 : part >= all ? 100 : Math.clamp(Math.round(100.0 * part / all), 1, 99);
   }
 
-  /** The nodes of each value in a chart of the last day. */
+  /** The installations of each value in a chart of the last day, or else its nodes. */
   Map<String, Long> bars(String field) {
     var bars = new HashMap<String, Long>();
-    chart(field)
-        .path("rows")
-        .valueStream()
-        .filter(row -> row.get(1).isNumber())
-        .forEach(row -> bars.put(row.get(0).asString(), row.get(1).asLong()));
+    var rows = chart(field).path("rows");
+    for (var at = 0; at < rows.size(); at++) {
+      var count =
+          countsInstallations(field)
+              ? chart(field).path("installations").get(at)
+              : rows.get(at).get(1);
+      if (count.isNumber()) {
+        bars.put(rows.get(at).get(0).asString(), count.asLong());
+      }
+    }
     return bars;
   }
 

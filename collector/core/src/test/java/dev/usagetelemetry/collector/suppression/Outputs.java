@@ -58,12 +58,10 @@ final class Outputs {
   /** The last day with a figure in each chart. The metric {@code trend} does not state it. */
   private final Map<String, LocalDate> lastDays = new HashMap<>();
 
-  private final InventoryOutputs inventory;
   private final ExposureOutputs exposure;
   private final DeprecationOutputs deprecations;
 
-  Outputs(Judge judge, JsonNode product, InventoryOutputs inventory) {
-    this.inventory = inventory;
+  Outputs(Judge judge, JsonNode product) {
     this.judge = judge;
     this.exposure = new ExposureOutputs(judge, product);
     this.deprecations = new DeprecationOutputs(judge, product);
@@ -98,11 +96,14 @@ final class Outputs {
         row(chart, chart.path("rows").get(at), chart.path("installations").path(at));
       }
       if (text(chart, "kind").equals("BARS")) {
-        var shown = chart.path("rows").valueStream().mapToLong(row -> row.get(1).asLong()).sum();
+        var shown = judge.bars(id).values().stream().mapToLong(Long::longValue).sum();
         assertThat(
                 id.equals("components")
                     || judge.isApproximate(id)
-                    || shown == product.path("nodes").asLong())
+                    || shown
+                        == (judge.countsInstallations(id)
+                            ? judge.total()
+                            : product.path("nodes").asLong()))
             .as("no rest beside %s", id)
             .isTrue();
       }
@@ -133,7 +134,7 @@ final class Outputs {
       for (var column = 1; column < row.size(); column++) {
         var series = chart.path("columns").get(column).asString();
         if (id.equals("versions.spread")) {
-          ifShown(row.get(column), _ -> judge.spread(series, row.get(0).asLong()));
+          ifShown(row.get(column), percent -> judge.spread(series, row.get(0).asLong(), percent));
         } else {
           var day = day(row);
           ifShown(row.get(column), number -> judge.trend(id, series, day, number));
@@ -304,19 +305,10 @@ final class Outputs {
       case "exposure_fewer_than",
           "feature_users_fewer_than",
           "deprecated_period_users_fewer_than" ->
-          assertThat(number).isEqualTo(judge.minGroup());
+          judge.limit(number);
       case "deprecated_period_users" -> deprecations.period("users", labels, number);
       case "deprecated_time_counted_percent" -> deprecations.period("timeCounted", labels, number);
-      case "fleet_nodes" ->
-          inventory.answer(text(labels, "question"), text(labels, "answer"), number);
-      case "fleet_nodes_fewer_than" ->
-          judge.limitOfNodes(
-              text(labels, "question").equals("exposed")
-                  ? ExposureOutputs.VERSIONS.get("affected")
-                  : RandomFleet.VERSIONS.subList(0, 1),
-              number);
-      case "fleet_version_nodes" -> inventory.version(text(labels, "version"), number);
-      case "fleet_java_nodes" -> inventory.java(text(labels, "java"), number);
+
       case "advisories_timestamp_seconds", "support_timestamp_seconds" ->
           assertThat(labels.propertyNames())
               .as("it is about a file, and no message")
@@ -356,9 +348,6 @@ final class Outputs {
               row.path("number").asLong());
       case "deprecations" -> deprecations.table(row);
       case "exposure", "advisories" -> exposure.repeated(row, row.path("count"));
-      case "fleet_answers" -> inventory.answers(row, "nodes", "others");
-      case "fleet_versions" -> inventory.item(row);
-      case "fleet_java" -> inventory.java(text(row, "java"), row.path("nodes").asLong());
       default -> fail("unknown table " + table);
     }
   }
@@ -369,6 +358,9 @@ final class Outputs {
   }
 
   private void group(String field, String value, JsonNode nodes, JsonNode installations) {
+    assertThat(nodes.isNumber() && installations.isNumber())
+        .as("both units in %s", field)
+        .isFalse();
     ifShown(nodes, count -> judge.group(field, value, count));
     ifShown(installations, count -> judge.installations(field, value, count));
   }

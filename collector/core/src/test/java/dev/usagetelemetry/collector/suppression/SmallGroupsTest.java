@@ -41,7 +41,7 @@ class SmallGroupsTest {
 
   @TempDir Path folder;
 
-  /** In 3, few nodes vanish after other versions. In 15, few servers are behind a sum. */
+  /** In 15, few servers are behind a sum. */
   @ParameterizedTest
   @ValueSource(ints = {3, 15})
   void no_figure_stands_for_a_small_group(int seed) throws Exception {
@@ -131,8 +131,7 @@ class SmallGroupsTest {
     var metrics = Files.readString(folder.resolve("figures.txt"));
     var shown = JsonMapper.shared().readTree(json).at("/products/0");
     var judge = new Judge(fleet, minGroup, policy.withTests(), shown);
-    var inventory = new InventoryOutputs(judge, policy.versions() != null);
-    var outputs = new Outputs(judge, shown, inventory);
+    var outputs = new Outputs(judge, shown);
 
     assertThat(shown.isObject())
         .as("the product is shown")
@@ -141,12 +140,7 @@ class SmallGroupsTest {
     if (shown.isObject()) {
       outputs.json(shown);
     }
-    // A product that has lost its installations keeps only its past.
-    var census = JsonMapper.shared().readTree(json).path("inventory");
-    assertThat(census.isObject()).as("there is an inventory").isEqualTo(judge.active() >= minGroup);
-    if (census.isObject()) {
-      inventory.json(census);
-    }
+    assertThat(JsonMapper.shared().readTree(json).path("inventory").isNull()).isTrue();
     outputs.page(page, json);
     outputs.metrics(metrics);
     for (var row : tables) {

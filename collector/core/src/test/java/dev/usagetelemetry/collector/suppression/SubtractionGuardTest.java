@@ -79,11 +79,18 @@ class SubtractionGuardTest {
   /** Returns the yeses and noes of the second of two charts; empty if it is left out. */
   private static List<@Nullable Figure> second(Relation nodes, Division first, String second)
       throws SQLException {
-    var guarded = SubtractionGuard.of(nodes, List.of(first, division(nodes, second)), THRESHOLD);
-    assertThat(guarded.getFirst().division()).isSameAs(first);
-    return guarded.size() == 1
-        ? List.of()
-        : Stream.of("yes", "no").map(guarded.get(1).division().nodes()::count).toList();
+    var guarded =
+        SubtractionGuard.of(nodes, List.of(first, division(nodes, second)), true, THRESHOLD);
+    assertThat(guarded.getFirst().installations())
+        .as("the first chart is not rounded")
+        .isNotEmpty();
+    if (guarded.size() == 1) {
+      return List.of();
+    }
+    var bars = guarded.get(1);
+    return bars.installations().isEmpty()
+        ? Stream.of("yes", "no").map(bars.division().nodes()::count).toList()
+        : Stream.of(0, 1).map(bars::installationCountAt).toList();
   }
 
   private static Relation nodes(Connection connection, String installation) {

@@ -51,17 +51,6 @@ class SurveyTest {
   }
 
   @Test
-  void a_hidden_yes_stays_somebody_in_a_sum() {
-    var part = partition(20, 3, 0, 100).survey(Completeness.COMPLETE);
-
-    var yes = Survey.sum(List.of(part, part), Completeness.COMPLETE).yes();
-
-    assertThat(yes.isSomebody()).isTrue();
-    assertThat(yes.count()).isNull();
-    assertThat(yes.fewerThan()).hasToString("40");
-  }
-
-  @Test
   void an_empty_part_of_the_yeses_is_unknown_while_anybody_has_not_answered() {
     var parts = List.of(group(0), group(2));
 

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,12 @@ public final class Row {
     return bar == null ? new Bar(name(), null, "", null) : bar;
   }
 
+  /** Returns a part of the row's share of the installations, or null if it has no such share. */
+  public @Nullable Figure installations(Function<Proportion, @Nullable Figure> part) {
+    var share = bar().installations;
+    return share == null ? null : part.apply(share);
+  }
+
   public Row renamed(String name) {
     return replaced(0, name).labeled(name);
   }
@@ -91,13 +98,6 @@ public final class Row {
     var changed = new ArrayList<@Nullable Object>(cells);
     changed.set(column, cell);
     return new Row(changed, bar);
-  }
-
-  /** Returns a copy with only the name and the texts. */
-  Row withoutFigures() {
-    var texts = new ArrayList<@Nullable Object>(cells);
-    texts.replaceAll(cell -> cell instanceof Figure ? null : cell);
-    return new Row(texts, bar);
   }
 
   private Row append(@Nullable Object cell) {

@@ -1,10 +1,7 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.usagetelemetry.collector.release.Support;
-import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Figure;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
@@ -14,8 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of all products together, for the page's section "All products". If small groups are
- * hidden, it only adds up each product's published or rounded figures.
+ * The figures of all products together, for the page's section "All products". They exist only with
+ * {@code --min-group 1}, since their nodes could be compared with the installations of each
+ * product's bars.
  *
  * @param day the latest finished day of any product, or today if there is none
  * @param unrecognized the nodes for which the agent has no profile. Null if none has reported,
@@ -44,8 +42,8 @@ public record Inventory(
     /** Support has ended for the node's product version, or for one of its components. */
     UNSUPPORTED,
     /**
-     * Support has ended for one of the node's components. This is checked only with {@code
-     * --min-group 1}, and only for components that are expected to have support dates.
+     * Support has ended for one of the node's components. This is checked only for components that
+     * are expected to have support dates.
      */
     UNSUPPORTED_COMPONENT,
     UNSUPPORTED_JAVA,
@@ -64,31 +62,19 @@ public record Inventory(
   /**
    * The numbers of nodes that have a risk ({@code yes}), lack it, or cannot be checked. A zero that
    * unchecked nodes or unreadable messages could make false is null.
-   *
-   * @param fewerThan a number that {@code yes} stays below, if it is null because each product has
-   *     too few such nodes
    */
   public record RiskCounts(
-      Question question,
-      @Nullable Figure yes,
-      @Nullable Figure no,
-      @Nullable Figure unknown,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Figure fewerThan) {
+      Question question, @Nullable Figure yes, @Nullable Figure no, @Nullable Figure unknown) {
 
     static RiskCounts of(Question question, Survey survey) {
       return new RiskCounts(
-          question,
-          survey.yes().count(),
-          survey.negated().yes().count(),
-          survey.unknown().count(),
-          survey.yes().fewerThan());
+          question, survey.yes().count(), survey.negated().yes().count(), survey.unknown().count());
     }
   }
 
   /**
-   * The nodes that run one version of a product or component on one Java release. If small groups
-   * are hidden, {@code java} and the two counts about security are null. A component has no such
-   * counts either.
+   * The nodes that run one version of a product or component on one Java release. A component has
+   * no counts about security.
    *
    * @param product the id of the product or the component
    * @param inside for a component, the id of the product that contains it
@@ -100,19 +86,14 @@ public record Inventory(
       String name,
       @Nullable String inside,
       String version,
-      @Nullable String java,
+      String java,
       Figure nodes,
       @Nullable Figure insecure,
       @Nullable Figure securityUnknown,
       Support support,
-      @Nullable LocalDate supportEnds,
-      @JsonIgnore CountRange range) {}
+      @Nullable LocalDate supportEnds) {}
 
   /** The nodes of all products that run on one feature release of Java, such as 17. */
   public record Java(
-      String version,
-      Figure nodes,
-      Support support,
-      @Nullable LocalDate supportEnds,
-      @JsonIgnore CountRange range) {}
+      String version, Figure nodes, Support support, @Nullable LocalDate supportEnds) {}
 }

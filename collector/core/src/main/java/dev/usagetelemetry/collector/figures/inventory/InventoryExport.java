@@ -22,10 +22,7 @@ public final class InventoryExport {
 
   private static final Metric FLEET_NODES =
       new Metric("fleet_nodes", "Nodes of all products, by their answer to a question");
-  private static final Metric FLEET_FEWER_THAN =
-      new Metric(
-          "fleet_nodes_fewer_than",
-          "The number that the nodes with a yes stay below, if they are too few to be shown");
+
   private static final Metric FLEET_VERSION_NODES =
       new Metric(
           "fleet_version_nodes", "Nodes that run a version, by itself or inside another product");
@@ -48,7 +45,7 @@ public final class InventoryExport {
               "for which the answer is yes; NULL in place of 0 if some are unknown"),
           new Column("others", "BIGINT", "nodes for which the answer is no"),
           new Column("unknown", "BIGINT", "nodes for which the answer is unknown"),
-          new Column("fewer_than", "BIGINT", "in place of nodes, if they are too few"));
+          new Column("fewer_than", "BIGINT", "NULL, since this table hides nothing"));
 
   private static final Table FLEET_VERSIONS =
       new Table(
@@ -57,10 +54,9 @@ public final class InventoryExport {
           Table.PRODUCT,
           new Column("version", "VARCHAR", "or 'unknown'"),
           new Column("inside", "VARCHAR", "the product around a component, or NULL"),
-          new Column("java", "VARCHAR", "its feature release; needs --min-group 1"),
+          new Column("java", "VARCHAR", "its feature release"),
           new Column("nodes", "BIGINT", "with these values"),
-          new Column(
-              "insecure", "BIGINT", "NULL in place of 0 if some are unknown; needs --min-group 1"),
+          new Column("insecure", "BIGINT", "NULL in place of 0 if some are unknown"),
           new Column(
               "security_unknown",
               "BIGINT",
@@ -68,7 +64,7 @@ public final class InventoryExport {
           SUPPORT,
           SUPPORT_ENDS);
 
-  public static final Table FLEET_JAVA =
+  private static final Table FLEET_JAVA =
       new Table(
           "fleet_java",
           "The nodes of all products by their Java",
@@ -78,21 +74,16 @@ public final class InventoryExport {
           SUPPORT_ENDS);
 
   public static final List<Metric> METRICS =
-      List.of(
-          FLEET_NODES,
-          FLEET_FEWER_THAN,
-          FLEET_VERSION_NODES,
-          FLEET_INSECURE_NODES,
-          FLEET_JAVA_NODES);
+      List.of(FLEET_NODES, FLEET_VERSION_NODES, FLEET_INSECURE_NODES, FLEET_JAVA_NODES);
   public static final List<Table> TABLES = List.of(FLEET_ANSWERS, FLEET_VERSIONS, FLEET_JAVA);
 
   private InventoryExport() {}
 
   public static void add(Inventory inventory, Export to) {
-    answer("reported", inventory.nodes(), null, null, null, to);
-    answer("unrecognized", inventory.unrecognized(), null, null, null, to);
+    answer("reported", inventory.nodes(), null, null, to);
+    answer("unrecognized", inventory.unrecognized(), null, null, to);
     for (var each : inventory.answers()) {
-      answer(each.question().id(), each.yes(), each.no(), each.unknown(), each.fewerThan(), to);
+      answer(each.question().id(), each.yes(), each.no(), each.unknown(), to);
     }
     inventory.versions().forEach(item -> item(item, to));
     for (var java : inventory.java()) {
@@ -109,14 +100,13 @@ public final class InventoryExport {
       @Nullable Figure yes,
       @Nullable Figure no,
       @Nullable Figure unknown,
-      @Nullable Figure fewerThan,
       Export to) {
     var of = Labels.of("question", question);
     to.add(FLEET_NODES, yes, of.and("answer", "yes"));
     to.add(FLEET_NODES, no, of.and("answer", "no"));
     to.add(FLEET_NODES, unknown, of.and("answer", "unknown"));
-    to.add(FLEET_FEWER_THAN, fewerThan, of);
-    to.add(FLEET_ANSWERS, Row.named(question).with(yes).with(no).with(unknown).with(fewerThan));
+
+    to.add(FLEET_ANSWERS, Row.named(question).with(yes).with(no).with(unknown).with(null));
   }
 
   private static void item(Inventory.Item item, Export to) {

@@ -1,7 +1,6 @@
 package dev.usagetelemetry.collector.figures.inventory;
 
 import static dev.usagetelemetry.collector.figures.inventory.Inventory.UNRECOGNIZED;
-import static java.util.stream.Collectors.groupingBy;
 
 import dev.usagetelemetry.collector.advisory.RunningVersion;
 import dev.usagetelemetry.collector.figures.days.FleetGaps;
@@ -15,9 +14,7 @@ import dev.usagetelemetry.collector.release.VersionOrder;
 import dev.usagetelemetry.collector.schema.Library;
 import dev.usagetelemetry.collector.schema.Products;
 import dev.usagetelemetry.collector.suppression.Completeness;
-import dev.usagetelemetry.collector.suppression.CountRange;
 import dev.usagetelemetry.collector.suppression.Figure;
-import dev.usagetelemetry.collector.suppression.Grouping;
 import dev.usagetelemetry.collector.suppression.Survey;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -25,7 +22,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +55,8 @@ public final class InventoryMaker {
   /**
    * Combines the products that reported today, or in the 7 days until the latest finished day of
    * any product. Returns null if there is none.
-   *
-   * @param completeness incomplete if the nodes of an active product must not be shown
    */
-  public @Nullable Inventory make(
-      List<Census> all, LocalDate today, FleetGaps gaps, Completeness completeness) {
+  public @Nullable Inventory make(List<Census> all, LocalDate today, FleetGaps gaps) {
     var day =
         all.stream()
             .map(Census::day)
@@ -85,11 +78,7 @@ public final class InventoryMaker {
         day,
         nodes(current.stream()),
         unrecognized.isZero() ? null : unrecognized,
-        answers(
-            current,
-            present,
-            gaps.completenessSince(day.minusDays(Messages.ACTIVE_DAYS - 1L))
-                .unless(completeness == Completeness.INCOMPLETE)),
+        answers(current, present, gaps.completenessSince(day.minusDays(Messages.ACTIVE_DAYS - 1L))),
         current.stream().flatMap(census -> items(census, present)).sorted(ORDER).toList(),
         java(current, present));
   }
@@ -120,31 +109,10 @@ public final class InventoryMaker {
     return policy.threshold().total(some.stream().map(Alike::nodes).toList());
   }
 
-  private static CountRange range(List<Alike> some) {
-    return CountRange.sum(some.stream().map(Alike::range).toList());
-  }
-
-  /**
-   * Returns the bounds for a product's nodes on a release of Java. If a public page has no bar for
-   * that release, they may be among the product's "other" nodes, or anywhere if it has no such
-   * chart.
-   */
-  private CountRange onJava(String release, Census census) {
-    var bars = census.byJava().stream().collect(groupingBy(Alike::java));
-    if (bars.containsKey(release) || policy.threshold().hidesNothing()) {
-      return range(bars.getOrDefault(release, List.of()));
-    }
-    var hasNoChart = bars.keySet().equals(Set.of(Inventory.UNKNOWN));
-    return (hasNoChart
-            ? CountRange.exact(census.nodes())
-            : range(bars.getOrDefault(Grouping.OTHER, List.of())))
-        .anyPart();
-  }
-
   private Stream<Item> items(Census census, LocalDate day) {
     var id = census.product().id();
     var places = new HashMap<Place, List<Alike>>();
-    for (var alike : census.byVersion().stream().filter(each -> !each.isHidden()).toList()) {
+    for (var alike : census.active()) {
       var own = new Place(id, null, alike.version(), alike.java());
       places.computeIfAbsent(own, _ -> new ArrayList<>()).add(alike);
       alike.components().stream()
@@ -170,35 +138,31 @@ public final class InventoryMaker {
   }
 
   private Item item(Place place, List<Alike> nodes, Survey security, LocalDate day) {
-    var hidesNothing = policy.threshold().hidesNothing();
-    var hasSecurity = hidesNothing && place.inside() == null;
+    var hasSecurity = place.inside() == null;
     var release = policy.release(place.product(), place.version());
     return new Item(
         Library.shortId(place.product()),
         products.nameOf(place.product()),
         place.inside(),
         place.version(),
-        hidesNothing ? place.java() : null,
+        place.java(),
         total(nodes),
         hasSecurity ? security.yes().count() : null,
         hasSecurity ? security.unknown().count() : null,
         release.supportOn(day),
-        release.supportEnds(),
-        range(nodes));
+        release.supportEnds());
   }
 
   private List<Inventory.Java> java(List<Census> all, LocalDate day) {
     var byRelease = new TreeMap<String, List<Alike>>(NEWEST_FIRST);
     all.stream()
-        .flatMap(census -> census.byJava().stream())
-        .filter(each -> !each.isHidden())
+        .flatMap(census -> census.active().stream())
         .forEach(each -> byRelease.computeIfAbsent(each.java(), _ -> new ArrayList<>()).add(each));
     var rows = new ArrayList<Inventory.Java>();
     byRelease.forEach((java, nodes) -> {
       var release = policy.release(ReleasedVersions.JAVA, java);
-      var support = release.supportOn(day);
-      var range = CountRange.sum(all.stream().map(census -> onJava(java, census)).toList());
-      rows.add(new Inventory.Java(java, total(nodes), support, release.supportEnds(), range));
+      rows.add(
+          new Inventory.Java(java, total(nodes), release.supportOn(day), release.supportEnds()));
     });
     return rows;
   }

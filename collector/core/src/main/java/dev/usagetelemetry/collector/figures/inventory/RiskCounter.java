@@ -41,11 +41,9 @@ public final class RiskCounter {
   private List<Alike> asked(Question question, Census census, LocalDate day) {
     return switch (question) {
       case EXPOSED -> List.of();
-      case INSECURE -> census.bySecurity();
-      case UNSUPPORTED -> census.byVersion();
-      case UNSUPPORTED_JAVA -> census.byJava();
+      case INSECURE, UNSUPPORTED, UNSUPPORTED_JAVA -> census.active();
       case UNSUPPORTED_COMPONENT ->
-          census.byVersion().stream().filter(each -> hasJudgedComponent(each, day)).toList();
+          census.active().stream().filter(each -> hasJudgedComponent(each, day)).toList();
     };
   }
 
