@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -188,11 +188,17 @@ class LossesOnThePageTest {
   }
 
   private Map<String, Integer> groups(String field) {
-    return figures
-        .at("/products/0/charts")
-        .valueStream()
-        .filter(chart -> chart.path("id").stringValue().equals(field))
-        .flatMap(chart -> chart.path("rows").valueStream())
-        .collect(Collectors.toMap(row -> row.get(0).stringValue(), row -> row.get(1).intValue()));
+    var groups = new HashMap<String, Integer>();
+    for (var chart : figures.at("/products/0/charts")) {
+      for (var at = 0;
+          chart.path("id").stringValue().equals(field) && at < chart.path("rows").size();
+          at++) {
+        var row = chart.path("rows").get(at);
+        groups.put(
+            row.get(0).stringValue(),
+            (row.get(1).isNumber() ? row.get(1) : chart.path("installations").get(at)).intValue());
+      }
+    }
+    return groups;
   }
 }

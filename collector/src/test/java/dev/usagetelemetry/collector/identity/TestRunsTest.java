@@ -45,7 +45,7 @@ class TestRunsTest {
     "zookeeper, 0.9.0, 60",
     "kafka, 0.9.0, 60"
   })
-  void they_are_no_installations_and_count_in_shares_with_one_day(
+  void those_of_one_day_count_in_the_shares_and_have_their_own_headline_only_without_ids(
       String id, String version, long latest) throws Exception {
     var products = BUILT_IN.only(List.of(id));
     var data = DataFolder.in(folder.resolve("data"));
@@ -76,8 +76,13 @@ class TestRunsTest {
 
     assertThat(figures.products().getFirst().headlines())
         .map(headline -> headline.id() + " " + headline.number() + headline.suffix())
-        .containsExactly(
-            "installations " + SERVERS, "tests " + RUNS, "versions.latest " + latest + "%");
+        .isEqualTo(
+            id.equals("kafka")
+                ? List.of("installations " + (SERVERS + RUNS), "versions.latest " + latest + "%")
+                : List.of(
+                    "installations " + SERVERS,
+                    "tests " + RUNS,
+                    "versions.latest " + latest + "%"));
   }
 
   /** Of these products, only Kafka has ids that outlive a restart. */

@@ -47,7 +47,7 @@ class CountsTest {
   }
 
   @Test
-  void an_hour_after_a_restart_stands_for_a_day_and_a_test_adds_no_uses() throws Exception {
+  void an_hour_after_a_start_stands_for_a_day() throws Exception {
     send(DAY.minusDays(1), 0, 40, _ -> A_DAY + EXACT + "'deliveries':240");
     send(DAY, 0, 40, _ -> A_DAY + EXACT + "'deliveries':240");
     send(DAY, 30, 40, _ -> AN_HOUR + EXACT + "'deliveries':10");
@@ -55,12 +55,13 @@ class CountsTest {
 
     var figures = figures(1);
 
+    var uses = 40 * 240L + 50 * 999 * 24;
     assertThat(figures.uses())
         .map(CountsTest::values)
-        .containsExactly(Arrays.asList("deliveries", "installations", 90L, 100.0, 9_600L, null));
+        .containsExactly(Arrays.asList("deliveries", "installations", 90L, 100.0, uses, null));
     assertThat(chart(figures, "daily:deliveries").rows())
         .map(Row::values)
-        .containsExactly(List.of("2026-11-25", 9_600L), List.of("2026-11-26", 9_600L));
+        .containsExactly(List.of("2026-11-25", 9_600L), List.of("2026-11-26", uses));
     assertThat(chart(figures, "deliveries").rows())
         .map(Row::values)
         .as("the bars have everybody")

@@ -39,16 +39,20 @@ final class ComponentChecks {
           GroupChecks.isApproximate(chart)
               && without.least() < world.minGroup()
               && (without.truth() < world.minGroup() || reader.looksBlurred(nodes, all - nodes));
-      if (GroupChecks.isApproximate(chart) || !oracle.knowsAllNodes()) {
+      if (GroupChecks.isApproximate(chart)) {
         verdict.share(
-            what, row.get(2), row.path(3), active.bar(Unit.NODES, with), active.all(Unit.NODES));
+            what,
+            row.get(2),
+            row.path(3),
+            active.bar(Unit.NODES, with),
+            Range.exactly((double) all));
       } else {
         verdict.within(what, row.get(1), active.bar(Unit.NODES, with));
         verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) all);
       }
-      if (isBlurred && oracle.knowsAllNodes()) {
+      if (isBlurred) {
         reader.blurred(what, nodes, all - nodes);
-      } else if (oracle.knowsAllNodes()) {
+      } else {
         verdict.enough("all but " + what, LongNode.valueOf(all - nodes), rest);
       }
       verdict.enough(what, row.get(1), active.bar(Unit.INSTALLATIONS, with).most());

@@ -118,8 +118,7 @@ final class CuriousReader {
     var hidden = Oracle.group(field, "other", Oracle.labels(chart));
     var rest = oracle.total(unit) - numbers.stream().mapToLong(Long::longValue).sum();
     // Clusters that are in several bars raise the sum of the installations.
-    if (oracle.knowsAllNodes()
-        && (unit == Unit.NODES || (world.hasIds() && !hasMixedClusters(chart)))) {
+    if (unit == Unit.NODES || (oracle.active.isLinked && !hasMixedClusters(chart))) {
       blurred(field, Collections.min(numbers), rest);
     }
     if (unit == Unit.NODES && GroupChecks.looksRounded(chart, world.minGroup())) {
@@ -184,10 +183,7 @@ final class CuriousReader {
     var shown = states.stream().filter(group -> group.path("count").asLong(0) > 0).toList();
     for (var group : states) {
       var count = group.path("count").asLong(0);
-      verdict.require(
-          count <= total || (oracle.unit == Unit.NODES && !oracle.knowsAllNodes()),
-          "a part exceeds the total of " + total,
-          group);
+      verdict.require(count <= total, "a part exceeds the total of " + total, group);
       if (oracle.unit == Unit.INSTALLATIONS
           && states.stream().anyMatch(each -> each.path("fewerThan").isNumber())
           && shown.contains(group)) {
@@ -200,9 +196,7 @@ final class CuriousReader {
     for (var feature : oracle.product.path("deprecations")) {
       var week = feature.at("/periods/0");
       verdict.require(
-          total == 0
-              || (oracle.unit == Unit.NODES && !oracle.knowsAllNodes())
-              || week.path("reporting").asLong(0) <= total,
+          total == 0 || week.path("reporting").asLong(0) <= total,
           "a part exceeds the total of " + total,
           week);
       verdict.require(

@@ -71,9 +71,7 @@ final class GroupChecks {
         "all nodes", LongNode.valueOf(oracle.allNodes), active.bar(Unit.NODES, _ -> true));
     var isApproximate = isApproximate(chart);
     verdict.require(
-        isApproximate || !oracle.knowsAllNodes() || total(chart) == oracle.allNodes,
-        "a rest beside the bars of",
-        field);
+        isApproximate || total(chart) == oracle.allNodes, "a rest beside the bars of", field);
     for (var at = 0; at < rows.size(); at++) {
       var row = rows.get(at);
       var what = field + " " + row.get(0);
@@ -90,14 +88,7 @@ final class GroupChecks {
                     .map(JsonNode::asString)
                     .toList()
                     .indexOf("percent at most"));
-        verdict.share(
-            what,
-            row.get(2),
-            atMost,
-            nodes,
-            oracle.knowsAllNodes()
-                ? Range.exactly((double) oracle.allNodes)
-                : active.all(Unit.NODES));
+        verdict.share(what, row.get(2), atMost, nodes, Range.exactly((double) oracle.allNodes));
       } else {
         verdict.percent(what, row.get(2), row.get(1).asDouble(), (double) total(chart));
       }
@@ -224,6 +215,10 @@ final class GroupChecks {
               row.get(at),
               oracle.point("versions", day, version).asDouble(0),
               world.on(day).size());
+          verdict.require(
+              world.hidesNothing() || world.on(day).size() >= 5 * world.minGroup(),
+              "a percentage that rounding may move by over 10 points",
+              row);
         }
       }
     }

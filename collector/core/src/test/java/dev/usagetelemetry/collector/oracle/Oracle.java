@@ -33,7 +33,7 @@ final class Oracle {
   /** What the shares count. */
   final Active.Unit unit;
 
-  /** The nodes of the active installations. Only an exact page states them. */
+  /** The nodes of the active installations, which other checks hold against the truth. */
   final long allNodes;
 
   /** Whether the page says that it leaves out nodes, now or on earlier days. */
@@ -42,7 +42,7 @@ final class Oracle {
   /** The notes about thin days, whose dates {@link #hasCause} has judged. */
   private final String thinDays;
 
-  private Oracle(World world, Verdict verdict, JsonNode figures) {
+  private Oracle(World world, Verdict verdict, JsonNode figures, long activeNodes) {
     var product = figures.at("/products/0");
     this.hasLargeInstallation =
         find(figures.path("notes"), "cause", "LARGE_INSTALLATION").isObject();
@@ -60,20 +60,13 @@ final class Oracle {
     this.everybody = world.on(world.last());
     this.isShortLived = world.isShortLived(world.lastShown());
     this.active = new Active(world);
-    this.allNodes =
-        figures.at("/inventory/nodes").asLong(Math.round(active.all(Active.Unit.NODES).truth()));
+    this.allNodes = figures.at("/inventory/nodes").asLong(activeNodes);
     this.unit = Active.Unit.of(product.at("/deprecations/0/among").asString());
   }
 
   /** Returns whether the product counts no nodes, because one installation has too many. */
   boolean hidesNodes() {
     return chart("nodes").isMissingNode();
-  }
-
-  /** Returns whether {@link #allNodes} is the very number that the figures were made with. */
-  boolean knowsAllNodes() {
-    var nodes = active.all(Active.Unit.NODES);
-    return world.hidesNothing() || nodes.least() == nodes.most();
   }
 
   /** Returns whether the week of these messages has a thin day, so that a zero may be unknown. */
@@ -117,7 +110,8 @@ final class Oracle {
   /** Returns whether ids may leave open how many clusters a group's nodes belong to. */
   boolean mayBeUnlinked() {
     return world.lately(7).stream().anyMatch(each -> each.members().size() > 1)
-        && (!active.isLinked || !knowsAllNodes() || !world.hasIds());
+        && (!active.isLinked
+            || active.all(Active.Unit.NODES).least() != active.all(Active.Unit.NODES).most());
   }
 
   static Verdict judge(World world, Published published) {
@@ -139,7 +133,7 @@ final class Oracle {
         mostOnADay);
     var page = published.page();
     if (product.isObject()) {
-      var oracle = new Oracle(world, verdict, figures);
+      var oracle = new Oracle(world, verdict, figures, published.activeNodes());
       new PictureChecks(oracle, page).judge();
       page = new FirstScreenChecks(oracle).judge(page);
       page = new RiskChecks(oracle).rangesOfStates(page);

@@ -54,7 +54,7 @@ class PicturesTest {
         .contains("[\"other\",\"fewer than 20 installations\",null");
     assertThat(shown.versions().lines().skip(1))
         .as("the query has the page's percentage, and no row without a number")
-        .containsExactly("\"world\",\"4.0.0\",295,96.7,295");
+        .containsExactly("\"world\",\"4.0.0\",,,295,96.7,");
   }
 
   @Test
@@ -164,8 +164,8 @@ class PicturesTest {
 
     assertThat(line(shown, "installations", "installations"))
         .as("ten laptops run on each weekday")
-        .containsOnly(140L, 150L);
-    assertThat(headline(shown, "installations")).isEqualTo(190);
+        .containsOnly(165L, 175L);
+    assertThat(headline(shown, "installations")).isEqualTo(215);
   }
 
   @Test
@@ -232,9 +232,8 @@ class PicturesTest {
     var shown = publish(world.after(lastDay, false, PUBLIC));
 
     assertThat(headline(shown, "installations")).isEqualTo(100);
-    assertThat(chart(shown, "version").path("rows"))
-        .map(row -> row.get(0).asString() + " " + row.get(1))
-        .containsExactly("4.0.0 60", "3.9.0 40");
+    assertThat(Oracle.labels(chart(shown, "version"))).containsExactly("4.0.0", "3.9.0");
+    assertThat(chart(shown, "version").path("installations")).hasToString("[60,40]");
     assertThat(shown.figures().at("/products/0/exposure/groups/0/count").asInt()).isEqualTo(40);
   }
 

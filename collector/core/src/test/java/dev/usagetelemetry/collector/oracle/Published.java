@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usagetelemetry.collector.KnownComponents;
 import dev.usagetelemetry.collector.advisory.Advisories;
 import dev.usagetelemetry.collector.alert.Rule;
+import dev.usagetelemetry.collector.duckdb.DuckDb;
 import dev.usagetelemetry.collector.figures.Exports;
 import dev.usagetelemetry.collector.figures.FiguresMaker;
+import dev.usagetelemetry.collector.figures.days.ArchivedDays;
+import dev.usagetelemetry.collector.figures.days.Gaps;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
+import dev.usagetelemetry.collector.figures.installations.Reporters;
 import dev.usagetelemetry.collector.folder.DataFolder;
 import dev.usagetelemetry.collector.page.Publication;
+import dev.usagetelemetry.collector.population.PackedMessages;
 import dev.usagetelemetry.collector.query.Query;
 import dev.usagetelemetry.collector.query.ReadyQuery;
 import dev.usagetelemetry.collector.release.ReleasedVersions;
@@ -21,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -36,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param rows of the tables of {@code query}, each with the name of its table in {@code table}
  * @param versions the result of the built-in query {@code versions}, as CSV
+ * @param activeNodes the nodes that the figures are made from, which a public page does not state
  */
 record Published(
     JsonNode figures,
@@ -43,7 +50,8 @@ record Published(
     String metrics,
     List<JsonNode> rows,
     String versions,
-    List<String> alerts) {
+    List<String> alerts,
+    long activeNodes) {
 
   /** The jar of another release, to run in place of this build. It takes today from the clock. */
   static final String OTHER_JAR = System.getProperty("oracle.jar", "");
@@ -75,7 +83,7 @@ record Published(
               "--advisories=world=" + osv,
               "--min-group=" + world.minGroup());
       assertThat(process.inheritIO().start().waitFor()).isZero();
-      return read(page, List.of(), "", List.of());
+      return read(page, List.of(), "", List.of(), 0);
     }
     if (!PRODUCTS.containsKey(world.hasIds())) {
       PRODUCTS.put(world.hasIds(), KnownComponents.with(schemas));
@@ -117,17 +125,38 @@ record Published(
         page,
         rows.stream().map(row -> JsonMapper.shared().readTree((String) row.getFirst())).toList(),
         query.answer(versions, Snapshot.EMPTY, world.today()).csv(),
-        Stream.of("dip", "version").flatMap(rule -> Rule.of(rule).met(findings).stream()).toList());
+        Stream.of("dip", "version").flatMap(rule -> Rule.of(rule).met(findings).stream()).toList(),
+        archive.read(
+            world.today(), null, files -> activeNodes(stored, products, files, world, policy)));
+  }
+
+  private static long activeNodes(
+      DataFolder data, Products products, Snapshot files, World world, PublicationPolicy policy)
+      throws SQLException {
+    var product = products.named("world");
+    var days =
+        PackedMessages.byDay(files.filesOf("world")).headMap(world.today(), world.hidesNothing());
+    if (days.isEmpty()) {
+      return 0;
+    }
+    try (var connection = DuckDb.inMemory(data.scratch());
+        var archived =
+            new ArchivedDays(
+                connection, data, product, days, Gaps.of(data, product, files, world.today()))) {
+      return Reporters.of(product, archived.until(world.today()), policy).active().all().nodes();
+    }
   }
 
   private static Published read(
-      Path page, List<JsonNode> rows, String versions, List<String> alerts) throws IOException {
+      Path page, List<JsonNode> rows, String versions, List<String> alerts, long activeNodes)
+      throws IOException {
     return new Published(
         JsonMapper.shared().readTree(page.resolve("figures.json")),
         Files.readString(page.resolve("index.html")),
         Files.readString(page.resolve("figures.txt")),
         rows,
         versions,
-        alerts);
+        alerts,
+        activeNodes);
   }
 }

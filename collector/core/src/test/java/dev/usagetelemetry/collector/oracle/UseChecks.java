@@ -381,14 +381,8 @@ final class UseChecks {
     // After a change of ids, nothing tells which of the restarted servers were there before.
     var isBridged = world.isBridged(day);
     var withTests =
-        world.withTests()
-            || world.lately(7).stream()
-                .allMatch(world.hasIds() ? oracle.isShortLived : Message::isYoung);
-    var counted =
-        all.stream()
-            .filter(each ->
-                withTests || !(world.hasIds() ? oracle.isShortLived.test(each) : each.isYoung()))
-            .toList();
+        world.hasIds() || world.withTests() || world.lately(7).stream().allMatch(Message::isYoung);
+    var counted = all.stream().filter(each -> withTests || !each.isYoung()).toList();
     var truth = counted.stream().mapToDouble(each -> each.usesADay(field)).sum();
     var clocks =
         all.stream()

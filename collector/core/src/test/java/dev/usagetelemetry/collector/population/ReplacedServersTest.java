@@ -9,7 +9,6 @@ import dev.usagetelemetry.collector.export.FigureMetrics;
 import dev.usagetelemetry.collector.figures.Figures;
 import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.inventory.Inventory.Question;
-import dev.usagetelemetry.collector.figures.use.Bound;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Files;
@@ -115,28 +114,6 @@ class ReplacedServersTest {
     assertThat(figures.inventory().versions().getFirst().insecure() == null).isEqualTo(insecure);
   }
 
-  /** Each of 30 clusters of three nodes has the deprecated setting on one node. */
-  @Test
-  void a_hidden_number_of_users_is_not_exact_if_their_clusters_are_unknown() throws Exception {
-    IntFunction<String> setUp =
-        key ->
-            "\"configuration\": {\"clusterSize\": 3, \"webSocketTls\": %s}".formatted(key % 3 == 0);
-    store(7, 1, ago -> each(90, key -> server(key, 30 - ago, FIXED, setUp.apply(key))));
-
-    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
-
-    var week =
-        figures.products().getFirst().deprecations().stream()
-            .filter(each -> each.feature().endsWith("webSocketTls"))
-            .map(each -> each.periods().getFirst());
-    assertThat(week)
-        .singleElement()
-        .satisfies(each -> {
-          assertThat(each.use().fewerThan()).hasToString("20");
-          assertThat(each.bound()).isEqualTo(Bound.LOWER);
-        });
-  }
-
   @Test
   void servers_that_never_restart_and_report_every_seventh_day_all_count() throws Exception {
     store(14, 1, ago -> each(3, at -> server(10 * (ago % 7) + at, 30 - ago, FIXED)));
@@ -190,10 +167,9 @@ class ReplacedServersTest {
   }
 
   /** Half of 200 servers had the setting. Four days ago, servers without it took their place. */
-  @ParameterizedTest
-  @CsvSource({"0, 'yes: 0% of the nodes on 2026-11-26, down from 50%'", "2, ''"})
-  void a_setting_that_has_left_with_replaced_servers_is_a_change_unless_a_hidden_few_keep_it(
-      int keepers, String sentence) throws Exception {
+  @Test
+  void a_setting_that_has_left_with_replaced_servers_is_a_change_only_on_a_private_page()
+      throws Exception {
     store(
         29,
         1,
@@ -201,17 +177,32 @@ class ReplacedServersTest {
             each(
                 200,
                 at ->
-                    at >= keepers && at < 100 && ago <= 4
+                    at < 100 && ago <= 4
                         ? server(1000 + at, 4 - ago, FIXED)
                         : server(at, 30 - ago, at < 100 ? VULNERABLE : FIXED)));
 
+    assertThat(figures().products().getFirst().changes())
+        .anyMatch(each -> each.endsWith("TLS yes: 0% of the nodes on 2026-11-26, down from 50%"));
+    assertThat(
+            product
+                .figures(Policies.of(new Threshold(20)), JobMq.TODAY)
+                .products()
+                .getFirst()
+                .changes())
+        .isEmpty();
+  }
+
+  /** Each of 30 clusters of three nodes has the deprecated setting on one node. */
+  @Test
+  void thirty_users_are_not_fewer_than_20_if_their_clusters_are_unknown() throws Exception {
+    IntFunction<String> setUp =
+        key ->
+            "\"configuration\": {\"clusterSize\": 3, \"webSocketTls\": %s}".formatted(key % 3 == 0);
+    store(7, 1, ago -> each(90, key -> server(key, 30 - ago, FIXED, setUp.apply(key))));
+
     var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
 
-    var aboutSetting =
-        figures.products().getFirst().changes().stream()
-            .filter(each -> each.contains("TLS "))
-            .map(each -> each.replaceFirst(".*TLS ", ""));
-    assertThat(String.join("\n", aboutSetting.toList())).isEqualTo(sentence);
+    assertThat(text(figures)).contains("In use some installations", "7 days: some installations");
   }
 
   /** Version 1.0 keeps an insecure server. That of 1.1 was replaced by a secure one. */

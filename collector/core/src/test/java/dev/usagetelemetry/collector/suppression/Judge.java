@@ -127,15 +127,14 @@ final class Judge {
    * A limit does not follow a hidden group. Only clients, which no id links to a cluster, lift it.
    */
   void limit(long number) {
-    var hasClients = nodes(report -> report.has(STATE, "Client")) > 0;
-    assertThat(
-            number == minGroup
-                || (hasClients
-                    && (number == all() + 1
-                        || isBlurred(all() + 1 - number)
-                        || (number - 1) % minGroup == 0)))
-        .as("the limit %d of %d", number, all())
-        .isTrue();
+    var limits = new HashSet<>(Set.of((long) minGroup));
+    if (nodes(report -> report.has(STATE, "Client")) > 0) {
+      // The total of a share is all that are active, or a rounded number of those who report.
+      limits.addAll(
+          List.of(all() + 1, all() - minGroup / 2 + 1, (number - 1) / minGroup * minGroup + 1));
+      product.findValues("reporting").forEach(total -> limits.add(total.asLong(0) + 1));
+    }
+    assertThat(limits).as("the limits that follow from a total").contains(number);
   }
 
   private JsonNode headline(String id) {
@@ -529,7 +528,11 @@ final class Judge {
         size.applyAsLong(who.negate().and(version(List.of("absent")))),
         size.applyAsLong(who.and(open)),
         size.applyAsLong(open),
-        Stream.of(who.negate(), who.and(open), who.negate().and(open))
+        Stream.of(
+                who.negate(),
+                who.and(open),
+                who.negate().and(open),
+                who.negate().and(version(List.of("absent"))))
             .anyMatch(
                 few -> count(on(day).and(few)) < minGroup && size.applyAsLong(few) >= minGroup));
   }

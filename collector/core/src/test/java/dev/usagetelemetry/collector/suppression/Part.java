@@ -13,8 +13,8 @@ import java.util.stream.LongStream;
  * @param withoutVersion those of the rest whose messages have no version
  * @param openPart the part without the bars that are wholly inside it
  * @param openAll everybody without the bars that are wholly inside or outside the part
- * @param isBesideALargeCustomer whether the rest, or either side of an open bar, is a few
- *     installations with as many nodes as a group needs
+ * @param isBesideALargeCustomer whether the rest, its part without a version, or either side of an
+ *     open bar, is a few installations with as many nodes as a group needs
  */
 record Part(
     long installations,
