@@ -2,6 +2,7 @@ package dev.usagetelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usagetelemetry.it.artifact.Artifacts;
 import dev.usagetelemetry.it.artifact.Built;
 import dev.usagetelemetry.it.document.FencedBlock;
 import dev.usagetelemetry.it.endpoint.Receiver;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs docs/recipes/usage-telemetry.gradle with a real Gradle, as docs/branding.md applies it. */
 @Tag("full")
@@ -166,6 +169,58 @@ class GradleRecipeIT {
 
     edit("distribution/build.gradle", "lastRelease", "lastRelaese");
     assertThat(fail("help")).contains("has no parameter [lastRelaese]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "com.gradleup.shadow, shadow-gradle-plugin:9.6.1, installShadowDist, job-server-shadow",
+    "org.springframework.boot, spring-boot-gradle-plugin:4.2.1, installBootDist, job-server-boot"
+  })
+  void the_distribution_of_another_plug_in_reports_too(
+      String plugIn, String artifact, String task, String installation) throws Exception {
+    var jars = Artifacts.folder(artifact.replace(':', '-'), plugIn + ":" + artifact);
+    writeApplication(
+        "build.gradle",
+        "buildscript { dependencies { classpath fileTree('%s') } }\n".formatted(jars)
+            + GROOVY.replace("of(11)", "of(%s)".formatted(Runtime.version().feature()))
+            + inTheManual("groovy")
+            + "\napply plugin: '%s'".formatted(plugIn));
+
+    succeed("-Pversion=1.0", task);
+    var installed = project.resolve("build/install").resolve(installation);
+    assertThat(installed.resolve("TELEMETRY.md")).exists();
+    assertThat(installed.resolve("bin/job-server.bat")).content().containsOnlyOnce("-javaagent");
+    assertThatItReports(throughALink(installed, Built.jdk()));
+  }
+
+  @Test
+  void a_copied_distribution_has_the_agent_and_only_the_main_script_must_be_known()
+      throws Exception {
+    write("template.txt", "java jobs.Server");
+    writeApplication(
+        "build.gradle",
+        GROOVY
+            + """
+            def tool = tasks.register('toolScripts', CreateStartScripts) {
+              applicationName = 'tool'; mainClass = 'jobs.Server'; classpath = files()
+              outputDir = file('build/tool')
+              unixStartScriptGenerator.template = resources.text.fromFile('template.txt')
+              doLast { task -> task.windowsScript.delete() }
+            }
+            distributions { full { contents { with distributions.main.contents; from(tool) { into 'bin' } } } }
+            """
+            + inTheManual("groovy"));
+
+    assertThat(succeed("-Pversion=1.0", "installFullDist"))
+        .containsPattern("Warning: Cannot attach the agent, since .*tool does not have");
+    assertThatItReports(
+        throughALink(project.resolve("build/install/job-server-full"), Built.jdk()));
+
+    edit(
+        "build.gradle",
+        "distributions {",
+        "startScripts.unixStartScriptGenerator.template = resources.text.fromFile('template.txt')\ndistributions {");
+    assertThat(fail("-Pversion=1.0", "installDist")).contains("Cannot attach the agent");
   }
 
   private void writeSubprojects() throws IOException {
