@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -38,6 +39,7 @@ class ShortProfileIT {
   private static final String BOOT = "3.5.9";
   private static final String SHOP = "com.example.shop.Shop";
   private static final String BLOG = "org.example.blog.Blog";
+  private static final String NO_PORT = "no open port, although a capture of Beacon has fired";
 
   /** Longer than a port has to stay open, plus the time until the first message. */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(8);
@@ -54,7 +56,12 @@ class ShortProfileIT {
         Artifacts.classPath(
             "spring-boot-web-" + BOOT, "org.springframework.boot:spring-boot-starter-web:" + BOOT);
     var sources =
-        List.of("short/Shop.java", "short/Blog.java", "short/Export.java", "short/Kiosk.java");
+        List.of(
+            "short/Shop.java",
+            "short/Blog.java",
+            "short/Export.java",
+            "short/Kiosk.java",
+            "short/Beacon.java");
     classPath =
         ClientSources.compile(Built.jdk(), libraries, sources, classes)
             + File.pathSeparator
@@ -185,6 +192,50 @@ class ShortProfileIT {
     }
     assertThat(preview("Kiosk").variable("USAGE_TELEMETRY_PRODUCT", "Kiosk").succeed().out())
         .contains("uptime");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, udp, true", "0, tcp, false", "600, udp, false"})
+  void status_names_the_missing_port_only_if_nothing_else_is_missing(
+      int delay, String protocol, boolean isNamed) throws Exception {
+    writeBeaconProfile("");
+    try (var server = beacon(delay, protocol).agent("profiles=beacon.json").start()) {
+      server.awaitOnConsole(delay == 0 ? "listening" : "starting");
+      var status = AgentTool.in(directory).succeed("status " + server.pid());
+
+      assertThat(status.contains(NO_PORT)).as(status).isEqualTo(isNamed);
+    }
+  }
+
+  @Test
+  void preview_names_the_missing_port_of_a_slow_server_and_its_advice_works() throws Exception {
+    writeBeaconProfile("");
+    try (var waiting =
+        beacon(15, "udp").underAgentTool("preview", "--profile", "beacon.json").start()) {
+      waiting.awaitOnConsole("\"means\": \"started\"");
+      assertThat(waiting.err()).contains(NO_PORT);
+      waiting.terminate();
+    }
+
+    writeBeaconProfile(
+        ", \"server\": { \"on\": \"exit of Beacon.start(..)\", \"means\": \"started\" }");
+    var mended = beacon(0, "udp").underAgentTool("preview", "--profile", "beacon.json");
+    assertThat(mended.succeed().out()).contains("uptime");
+  }
+
+  private void writeBeaconProfile(String furtherCapture) throws IOException {
+    Files.writeString(
+        directory.resolve("beacon.json"),
+        """
+        { "id": "beacon", "product": "Beacon", "message": {},
+          "capture": { "beacon": { "on": "construction of Beacon()" } %s } }
+        """
+            .formatted(furtherCapture));
+  }
+
+  private JavaCommand beacon(int delaySeconds, String protocol) {
+    return new JavaCommand(directory)
+        .main(classes.toString(), "Beacon", "" + delaySeconds, protocol);
   }
 
   @ParameterizedTest

@@ -54,6 +54,9 @@ public final class Answers {
   /** The JSON key of the key file's name, in a preview whose ids were made without that file. */
   public static final String UNREAD_KEY_FILE = "unreadKeyFile";
 
+  /** The JSON key of the name of a short profile's product that lacks only a port to start. */
+  public static final String AWAITS_PORT = "awaitsPort";
+
   /**
    * The request to collect garbage, which has no answer. Only {@code preview -- COMMAND} sends it,
    * to the JVMs that it has started.
@@ -121,6 +124,10 @@ public final class Answers {
     var status = telemetry == null ? null : telemetry.status();
     var server = status == null ? context.choice().bestKnown() : status.server();
     answer.writeStringProperty("state", AgentState.of(server, status).token());
+    context
+        .choice()
+        .productWithoutPort()
+        .ifPresent(name -> answer.writeStringProperty(AWAITS_PORT, name));
     var unfollowed =
         context
             .unfollowed()

@@ -80,6 +80,16 @@ public final class ServerChoice {
     return started != null ? started : bestOf(loaded);
   }
 
+  /** Returns the product of a short profile whose own capture has fired while nothing serves. */
+  public Optional<String> productWithoutPort() throws IOException {
+    for (var server : starts.all()) {
+      if (server.isPresent() && !server.hasEverStarted() && !starts.isAnythingServing()) {
+        return Optional.of(profiles.header(server.profile()).product());
+      }
+    }
+    return Optional.empty();
+  }
+
   GracePeriod gracePeriodOf(Server best) throws IOException {
     var isBetterLoaded = false;
     for (var loaded : eligibility.candidatesAmong(starts.loaded())) {

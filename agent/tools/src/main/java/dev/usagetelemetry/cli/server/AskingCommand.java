@@ -1,6 +1,7 @@
 package dev.usagetelemetry.cli.server;
 
 import dev.usagetelemetry.attach.AgentState;
+import dev.usagetelemetry.attach.Answers;
 import dev.usagetelemetry.attach.DormantAnswer;
 import dev.usagetelemetry.cli.Command;
 import java.io.IOException;
@@ -72,6 +73,10 @@ abstract class AskingCommand extends Command {
     }
     if (state.get() != AgentState.OFF && answer.has("why")) {
       return "The agent reads nothing now, since " + answer.at("/why").asString() + ".";
+    } else if (answer.has(Answers.AWAITS_PORT)) {
+      return "The agent has seen no open port, although a capture of %s has fired."
+              .formatted(answer.get(Answers.AWAITS_PORT).asString())
+          + " If the server is up, it may use UDP or native sockets. Then give its profile a capture with \"means\": \"started\".";
     } else if (answer.has("unfollowed")) {
       var why = "cannot follow this version of " + answer.at("/unfollowed").asString() + ".";
       return state.get() == AgentState.STARTED

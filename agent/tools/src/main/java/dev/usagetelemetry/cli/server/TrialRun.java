@@ -18,8 +18,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -33,7 +35,7 @@ final class TrialRun {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-  /** How long we wait for a message before we say what we are waiting for. */
+  /** How long we wait for a message before we say, or check again, what we are waiting for. */
   private static final Duration SILENT_PERIOD = Duration.ofSeconds(10);
 
   /**
@@ -55,9 +57,9 @@ final class TrialRun {
   private final TrialProfiles profiles;
   private final TrialGoal goal;
   private final Path folder;
-  private final long beginNanos = System.nanoTime();
-  private long lastUndecidedNanos = beginNanos;
-  private boolean hasExplainedWait;
+  private final Set<String> explanations = new HashSet<>();
+  private long lastUndecidedNanos = System.nanoTime();
+  private long lastExplainedNanos = System.nanoTime();
 
   private TrialRun(Trial trial, String agent, TrialProfiles profiles, Path folder) {
     this.profiles = profiles;
@@ -133,9 +135,12 @@ final class TrialRun {
         || haveAllReportedOthers(search)) {
       return true;
     }
-    if (!hasExplainedWait && System.nanoTime() - beginNanos >= SILENT_PERIOD.toNanos()) {
-      hasExplainedWait = true;
-      trial.say(goal.describeWait(search.answers("status")));
+    if (System.nanoTime() - lastExplainedNanos >= SILENT_PERIOD.toNanos()) {
+      var explanation = goal.describeWait(search.answers("status"));
+      if (explanations.add(explanation)) {
+        trial.say(explanation);
+      }
+      lastExplainedNanos = System.nanoTime();
     }
     return false;
   }
