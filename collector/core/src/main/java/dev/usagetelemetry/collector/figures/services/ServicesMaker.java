@@ -103,7 +103,7 @@ public final class ServicesMaker {
         latest.day().isBefore(today)
             ? latest.day().toEpochDay() * Sighting.DAY
             : latest.from() - Sighting.DAY + 1;
-    var thin = thinDays(ofService);
+    var thin = thinDays(ofService.stream().filter(each -> !hasMoved(each, ofService)).toList());
     var first = LocalDate.ofEpochDay(since / Sighting.DAY);
     while (thin.contains(first)) {
       first = first.minusDays(1);
@@ -114,6 +114,17 @@ public final class ServicesMaker {
         name,
         ofService.stream().filter(each -> each.until() >= start).toList(),
         unseenSince(first, thin));
+  }
+
+  /**
+   * Returns whether the service has moved from these nodes to a newer product, so that their
+   * silence is no outage. A rollout may span midnight, but a longer overlap means side by side.
+   */
+  private boolean hasMoved(Sighting old, List<Sighting> ofService) {
+    return ofService.stream()
+        .filter(each -> each.firstDay().isAfter(old.firstDay()) && each.firstDay().isBefore(today))
+        .filter(each -> !each.firstDay().isBefore(old.day().minusDays(1)))
+        .anyMatch(each -> each.day().isAfter(old.day()));
   }
 
   private List<LocalDate> thinDays(List<Sighting> some) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param service the label; null for nodes without one
  * @param from the earliest possible time of these nodes' last report
  * @param until the latest possible time of that report, which differs if only its day is stored
+ * @param firstDay the service's first day with this product, within the product's last two weeks
  * @param nodes the number of nodes on the day that had most
  * @param ofProduct the number of all sightings of the product, including those beyond the limit
  */
@@ -30,6 +31,7 @@ public record Sighting(
     Components components,
     long from,
     long until,
+    LocalDate firstDay,
     long nodes,
     long ofProduct) {
   static final long DAY = 86_400;
@@ -46,7 +48,8 @@ public record Sighting(
    */
   private static final String SQL =
       """
-      SELECT %1$s, service, version, java, parts, versions, max(first), max(last), max(nodes), count(*) OVER ()
+      SELECT %1$s, service, version, java, parts, versions, max(first), max(last),
+        coalesce(min(began), min(day)), max(nodes), count(*) OVER ()
       FROM (
         SELECT day, service, version, java, parts, versions, count(*) AS nodes,
           max(midnight + coalesce(arrived, 0)) AS first,
@@ -57,6 +60,7 @@ public record Sighting(
         ) AS latest(day, midnight, version, service, arrived, java, parts, versions)
         WHERE service IS NOT NULL OR day >= DATE %7$s
         GROUP BY ALL)
+      LEFT JOIN (SELECT %2$s::VARCHAR AS service, min(day) AS began FROM %9$s GROUP BY 1) USING (service)
       GROUP BY 2, 3, 4, 5, 6 ORDER BY 8 DESC, 2, 3, 4, 5, 6 LIMIT %8$s
       """;
 
@@ -79,7 +83,8 @@ public record Sighting(
             Components.columns(product, messages, Optional.empty()),
             messages,
             DuckDb.quoteLiteral(days.span().to()),
-            MAX_SIGHTINGS);
+            MAX_SIGHTINGS,
+            days.stored(days.lastDays(2 * Messages.ACTIVE_DAYS)));
     return Records.of(Sighting.class, messages.derive(sql));
   }
 
