@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * How the reporting cycle of one message ended.
  *
- * @param reason why sending failed, in a few words without host or file names; empty if it did not
- *     fail
+ * @param reason why the last attempt that may have left has failed, or else the last attempt, in a
+ *     few words without host or file names; empty if sending did not fail
  * @param mayHaveLeft whether any attempt has begun to write the message to a connection
  */
 public record CycleOutcome(Kind kind, String reason, boolean mayHaveLeft) {

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -531,8 +532,8 @@ class TelemetryLoopTest {
       textBlock =
           """
           # the first attempt | what comes before the third | the outcome
-          true  | stop   | failed: no connection
-          true  | optout | abandoned: no connection, then opted out
+          true  | stop   | failed: status 500
+          true  | optout | abandoned: status 500, then opted out
           false | stop   | not sent: the server stopped
           false | optout | not sent: opted out
           """)
@@ -546,6 +547,21 @@ class TelemetryLoopTest {
     run(Duration.ofHours(2));
 
     assertThat(sent).hasSize(2);
+    assertThat(account).last().isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, failed: timed out", "false, failed: status 500"})
+  void records_the_failure_of_the_last_attempt_that_may_have_left(
+      boolean secondHasLeft, String outcome) {
+    var refused = new Outcome.Failed(Failure.of(Failure.Kind.NO_CONNECTION), false);
+    answers.add(STATUS_500);
+    answers.add(new Outcome.Failed(Failure.of(Failure.Kind.TIMED_OUT), secondHasLeft));
+    answers.addAll(Collections.nCopies(20, refused));
+
+    run(Duration.ofHours(12));
+
+    assertThat(sent).hasSizeGreaterThan(2);
     assertThat(account).last().isEqualTo(outcome);
   }
 

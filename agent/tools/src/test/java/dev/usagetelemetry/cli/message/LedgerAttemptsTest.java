@@ -84,7 +84,9 @@ class LedgerAttemptsTest extends LedgerFixture {
 
     assertThat(days())
         .containsExactly("2026-11-29 1 1 0 0", "2026-11-27 1 0 1 0", "2026-11-25 0 0 0 2");
-    assertThat(section("2026-11-29")).contains(id + " is deleted").doesNotContain("The message");
+    assertThat(section("2026-11-29"))
+        .contains("<dd>" + id + "</dd>", "is deleted")
+        .doesNotContain("The message");
     assertThat(run("view").out())
         .contains("The entries before number 2 are gone")
         .doesNotContain("too large");
@@ -215,6 +217,22 @@ class LedgerAttemptsTest extends LedgerFixture {
         .containsPattern(
             Pattern.quote(file().toRealPath() + "</code> at ") + "\\d{4}-\\d\\d-\\d\\dT")
         .contains("(only with HikariCP)");
+  }
+
+  @Test
+  void a_card_shows_the_id_that_the_receiver_has() throws Exception {
+    appendUnsent();
+    send();
+
+    var key = fields("Idempotency-Key").get(0).replace("\"", "");
+    assertThat(run("view").out()).contains("<dt>Id</dt><dd>" + key + "</dd>");
+  }
+
+  @Test
+  void the_page_says_what_it_cannot_know_even_if_the_ledger_is_intact() throws Exception {
+    appendUnsent();
+
+    assertThat(run("view").out()).contains("could not record", "may share this ledger");
   }
 
   private void appendUnsent() throws Exception {
