@@ -128,8 +128,8 @@ class StoredKeyIT {
     assertThat(home).isEmptyDirectory();
 
     assertThat(showOneMessage(server("ledger=ledger")))
-        .contains("the file " + FILE + " now holds a random key", "the value of property('home')")
-        .doesNotContain("PLANTED-home", key());
+        .contains("the file " + FILE + " now holds a random key")
+        .doesNotContain("PLANTED-home", "property('home')", key());
     assertThat(showOneMessage(server("ledger=ledger"))).doesNotContain(FILE);
   }
 
