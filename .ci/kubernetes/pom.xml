@@ -10,8 +10,7 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
-      <!-- Held back: Maven cannot resolve the parent POM of 28.0.0. -->
-      <version>27.0.1</version>
+      <version>28.0.0</version>
     </dependency>
     <dependency>
       <groupId>org.yaml</groupId>
