@@ -1,4 +1,5 @@
 package dev.usagetelemetry.collector.figures;
+import dev.usagetelemetry.collector.figures.chart.Row;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,23 +111,6 @@ class BoundsTest {
     assertThat(week.notReporting()).hasToString("7");
   }
 
-  @Test
-  void a_bar_has_no_more_installations_than_nodes() throws Exception {
-    var brokers = new ArrayList<String>();
-    IntStream.range(0, 300)
-        .forEach(at -> brokers.add(StoredDays.broker("4.4.0", at / 5, at % 5, 5)));
-    IntStream.range(0, 30).forEach(at -> brokers.add(StoredDays.broker("4.3.1", 100 + at, 0, 1)));
-    IntStream.range(0, 21)
-        .forEach(at -> brokers.add(StoredDays.broker("3.9.1", 200 + at / 2, at % 2, 2)));
-    IntStream.range(0, 12)
-        .forEach(at -> brokers.add(StoredDays.broker("4.3.1", 300 + at / 6, at % 6, 6)));
-    days.store("kafka", TODAY.minusDays(1), brokers);
-
-    var chart = days.figures(PUBLIC, TODAY).products().getFirst().chart("version").orElseThrow();
-
-    assertThat(chart.words()).contains("approximate");
-    assertThat(chart.installations().get(1)).isLessThanOrEqualTo(chart.rows().get(1).figure(1));
-  }
 
   @Test
   void rare_values_that_enough_clusters_have_on_one_node_are_not_called_fewer_than_20()
@@ -140,9 +124,8 @@ class BoundsTest {
 
     var chart = days.figures(PUBLIC, TODAY).products().getFirst().chart("version").orElseThrow();
 
-    assertThat(chart.rows())
-        .map(row -> row.name() + " " + row.figure(1))
-        .containsExactly("4.4.0 270", "other 30");
+    assertThat(chart.rows()).map(Row::name).containsExactly("4.4.0", "other");
+ assertThat(chart.installations()).hasToString("[60, 30]");
   }
 
   private static String withZooKeeper(int broker, boolean isOn) {

@@ -202,20 +202,18 @@ class InventoryTest {
 
   @Test
   void others_see_the_line_but_no_version_that_anybody_could_have_posted() throws Exception {
-    assertThat(ask(published, "SELECT product, version, nodes, support FROM fleet_versions"))
-        .containsExactlyInAnyOrder(
-            "tomcat 8.5.x 2 ended",
-            "tomcat other 3 unknown",
-            "jetty other 4 unknown",
-            "spring-boot other 3 unknown");
+    assertThat(ask(published, "SELECT product, value, installations FROM groups WHERE field = 'version'"))
+        .containsExactlyInAnyOrder("tomcat 8.5.x 2", "tomcat other 3", "jetty other 4", "spring-boot other 3");
     assertThat(Page.json(published) + FigureMetrics.text(published))
         .doesNotContain("8.5.99", "8.50", "3.5.7", "11.0.14", "9.4.53");
   }
 
   @Test
-  void a_product_that_is_hidden_is_in_no_total() throws Exception {
-    assertThat(ask(published, "SELECT question, nodes, others, unknown FROM fleet_answers"))
-        .startsWith("reported 12 null null", "unrecognized null null null");
-    assertThat(Page.html(published)).contains("data-answer=\"nodes\"><b>12</b>");
+  void others_see_no_figure_of_all_products_and_a_query_says_why() throws Exception {
+    var sql = "SELECT * FROM fleet_answers";
+
+    assertThat(ask(published, sql)).isEmpty();
+    assertThat(Query.omissions(sql)).containsExactly("the table fleet_answers is empty, because it needs --min-group 1");
+    assertThat(Page.html(published)).doesNotContain("All products");
   }
 }

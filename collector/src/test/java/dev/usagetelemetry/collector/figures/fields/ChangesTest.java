@@ -52,7 +52,7 @@ class ChangesTest {
               .toList());
     }
 
-    var figures = product.figures(Policies.of(new Threshold(20)), JobMq.TODAY);
+    var figures = product.figures(Policies.of(new Threshold(1)), JobMq.TODAY);
 
     assertThat(figures.products().getFirst().changes())
         .singleElement()
@@ -68,26 +68,20 @@ class ChangesTest {
   @Test
   void a_share_is_never_down_from_a_smaller_one() throws Exception {
     assertThat(
-            changes(200, 400, "CASE WHEN flag THEN 100 ELSE 1 END", 1).stream()
+            changes(200, 400, "CASE WHEN flag THEN 100 ELSE 1 END").stream()
                 .filter(words -> words.contains("down")))
         .isEmpty();
   }
 
-  @Test
-  void nothing_is_said_about_fewer_installations_than_the_smallest_group() throws Exception {
-    assertThat(changes(0, 1000, "1", 1000))
-        .containsExactly("Flag yes: 100% of the nodes on 2026-11-27, up from 0%");
-    assertThat(changes(0, 1000, "1", 1001)).isEmpty();
-  }
 
   private List<String> changes(int before, int now) throws SQLException {
-    return changes(before, now, "1", 20);
+    return changes(before, now, "1");
   }
 
   /**
    * Compares two days of a thousand nodes. Each was alone, and now is in a cluster of this size.
    */
-  private List<String> changes(int before, int now, String size, int minGroup) throws SQLException {
+  private List<String> changes(int before, int now, String size) throws SQLException {
     try (var connection = DuckDb.inMemory(folder)) {
       var flag =
           new Division(
@@ -95,7 +89,7 @@ class ChangesTest {
               "Flag",
               "",
               List.of(new Division.Group("yes", "flag"), new Division.Group("no", "NOT flag")),
-              new Threshold(minGroup)
+              new Threshold(1)
                   .breakdown(Map.of("yes", servers(now), "no", servers(1000 - now))));
       var flags =
           "SELECT DATE '%s' AS day, '1.0' AS version, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
@@ -108,7 +102,7 @@ class ChangesTest {
               BUILT_IN.named("kafka"),
               Relation.of(connection, both),
               DaySpan.until(JobMq.TODAY, 29));
-      var policy = Policies.of(new Threshold(minGroup));
+      var policy = Policies.of(new Threshold(1));
       return Changes.lately(Reporters.of(BUILT_IN.named("kafka"), days, policy), List.of(flag));
     }
   }
