@@ -4,7 +4,7 @@
 
   <groupId>dev.usagetelemetry</groupId>
   <artifactId>usage-telemetry</artifactId>
-  <version>1.9.0</version>
+  <version>1.10.0</version>
   <packaging>pom</packaging>
   <name>Usage Telemetry Agent</name>
   <description>Honest usage telemetry for any JVM server, from one jar and with no change to the server.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.usagetelemetry</groupId>
     <artifactId>usage-telemetry-collector-parent</artifactId>
-    <version>1.9.0</version>
+    <version>1.10.0</version>
     <relativePath>parent</relativePath>
   </parent>
 

@@ -23,7 +23,7 @@ spec:
       # them before the collector starts, and the last one renews them every six hours.
       initContainers:
         - name: first-download
-          image: my-registry.example/usage-telemetry-collector:1.9.0
+          image: my-registry.example/usage-telemetry-collector:1.10.0
           command: [sh, /opt/collector-download.sh, /data/.downloads]
           volumeMounts:
             - name: messages
@@ -37,7 +37,7 @@ spec:
             limits: {memory: 64Mi}
       containers:
         - name: collector
-          image: my-registry.example/usage-telemetry-collector:1.9.0
+          image: my-registry.example/usage-telemetry-collector:1.10.0
           args:
             # The network of your Ingress controller. Without it, all senders share one rate limit.
             - --trusted-proxies=10.0.0.0/8
@@ -73,7 +73,7 @@ spec:
             httpGet: {path: /health/ready, port: 8321}
             timeoutSeconds: 5
         - name: downloads
-          image: my-registry.example/usage-telemetry-collector:1.9.0
+          image: my-registry.example/usage-telemetry-collector:1.10.0
           command: [sh, /opt/collector-download.sh, /data/.downloads, "21600"]
           volumeMounts:
             - name: messages

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Makes a Debian package of the agent, for all machines of your organization:
 #
-#   sh debian-package.sh usage-telemetry-agent.jar 1.9.0 [policy.properties]
+#   sh debian-package.sh usage-telemetry-agent.jar 1.10.0 [policy.properties]
 set -eu
 jar=$1
 # For Debian, 1.0.0-rc.2 comes after 1.0.0, and 1.0.0~rc.2 before it.

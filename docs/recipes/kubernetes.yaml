@@ -17,7 +17,7 @@ spec:
           emptyDir: {}
       initContainers:
         - name: usage-telemetry
-          image: my-registry.example/usage-telemetry-agent:1.9.0
+          image: my-registry.example/usage-telemetry-agent:1.10.0
           command: ["cp", "/usage-telemetry-agent.jar", "/usage-telemetry/"]
           volumeMounts:
             - name: usage-telemetry

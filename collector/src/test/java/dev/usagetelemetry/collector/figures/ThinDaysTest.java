@@ -66,8 +66,8 @@ class ThinDaysTest {
     assertThat(figures.products().getFirst().uses())
         .isNotEmpty()
         .allMatch(use -> use.perDay() == null);
-    assertThat(FigureMetrics.text(figures))
-        .contains("group_nodes{product=\"kafka\",field=\"version\",value=\"4.4.0\"} 300\n");
+    assertThat(FigureMetrics.text(days.figures(Policies.of(new Threshold(1)), TODAY)))
+.contains("group_nodes{product=\"kafka\",field=\"version\",value=\"4.4.0\"} 300\n");
     assertThat(exposed(figures).isUnknown()).isTrue();
   }
 
