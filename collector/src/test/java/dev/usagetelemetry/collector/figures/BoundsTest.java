@@ -1,16 +1,15 @@
 package dev.usagetelemetry.collector.figures;
-import dev.usagetelemetry.collector.figures.chart.Row;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usagetelemetry.collector.Policies;
 import dev.usagetelemetry.collector.StoredDays;
+import dev.usagetelemetry.collector.figures.chart.Row;
 import dev.usagetelemetry.collector.figures.days.PublicationPolicy;
 import dev.usagetelemetry.collector.page.Page;
 import dev.usagetelemetry.collector.suppression.Threshold;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -111,7 +110,6 @@ class BoundsTest {
     assertThat(week.notReporting()).hasToString("7");
   }
 
-
   @Test
   void rare_values_that_enough_clusters_have_on_one_node_are_not_called_fewer_than_20()
       throws Exception {
@@ -125,7 +123,7 @@ class BoundsTest {
     var chart = days.figures(PUBLIC, TODAY).products().getFirst().chart("version").orElseThrow();
 
     assertThat(chart.rows()).map(Row::name).containsExactly("4.4.0", "other");
- assertThat(chart.installations()).hasToString("[60, 30]");
+    assertThat(chart.installations()).hasToString("[60, 30]");
   }
 
   private static String withZooKeeper(int broker, boolean isOn) {

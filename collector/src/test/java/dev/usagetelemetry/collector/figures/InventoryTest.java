@@ -202,8 +202,12 @@ class InventoryTest {
 
   @Test
   void others_see_the_line_but_no_version_that_anybody_could_have_posted() throws Exception {
-    assertThat(ask(published, "SELECT product, value, installations FROM groups WHERE field = 'version'"))
-        .containsExactlyInAnyOrder("tomcat 8.5.x 2", "tomcat other 3", "jetty other 4", "spring-boot other 3");
+    assertThat(
+            ask(
+                published,
+                "SELECT product, value, installations FROM groups WHERE field = 'version'"))
+        .containsExactlyInAnyOrder(
+            "tomcat 8.5.x 2", "tomcat other 3", "jetty other 4", "spring-boot other 3");
     assertThat(Page.json(published) + FigureMetrics.text(published))
         .doesNotContain("8.5.99", "8.50", "3.5.7", "11.0.14", "9.4.53");
   }
@@ -213,7 +217,8 @@ class InventoryTest {
     var sql = "SELECT * FROM fleet_answers";
 
     assertThat(ask(published, sql)).isEmpty();
-    assertThat(Query.omissions(sql)).containsExactly("the table fleet_answers is empty, because it needs --min-group 1");
+    assertThat(Query.omissions(sql))
+        .containsExactly("the table fleet_answers is empty, because it needs --min-group 1");
     assertThat(Page.html(published)).doesNotContain("All products");
   }
 }

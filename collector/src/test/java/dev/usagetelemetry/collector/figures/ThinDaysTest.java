@@ -67,7 +67,7 @@ class ThinDaysTest {
         .isNotEmpty()
         .allMatch(use -> use.perDay() == null);
     assertThat(FigureMetrics.text(days.figures(Policies.of(new Threshold(1)), TODAY)))
-.contains("group_nodes{product=\"kafka\",field=\"version\",value=\"4.4.0\"} 300\n");
+        .contains("group_nodes{product=\"kafka\",field=\"version\",value=\"4.4.0\"} 300\n");
     assertThat(exposed(figures).isUnknown()).isTrue();
   }
 

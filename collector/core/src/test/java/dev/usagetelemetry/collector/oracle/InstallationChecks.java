@@ -81,7 +81,7 @@ final class InstallationChecks {
     if (once.find()) {
       var number = Long.parseLong(once.group(1).replace(",", ""));
       verdict.within("installations without tests", LongNode.valueOf(shown - number), lasting);
-      verdict.enough("those seen once", LongNode.valueOf(number), number);
+      verdict.enough("those seen once", LongNode.valueOf(number), (double) number);
     } else {
       verdict.require(
           Math.min(lasting.truth(), all.truth() - lasting.truth()) < world.minGroup()

@@ -73,7 +73,6 @@ class ChangesTest {
         .isEmpty();
   }
 
-
   private List<String> changes(int before, int now) throws SQLException {
     return changes(before, now, "1");
   }
@@ -89,8 +88,7 @@ class ChangesTest {
               "Flag",
               "",
               List.of(new Division.Group("yes", "flag"), new Division.Group("no", "NOT flag")),
-              new Threshold(1)
-                  .breakdown(Map.of("yes", servers(now), "no", servers(1000 - now))));
+              new Threshold(1).breakdown(Map.of("yes", servers(now), "no", servers(1000 - now))));
       var flags =
           "SELECT DATE '%s' AS day, '1.0' AS version, i < %d AS flag, %s AS \"configuration.clusterSize\" FROM range(1000) t(i)";
       var both =
