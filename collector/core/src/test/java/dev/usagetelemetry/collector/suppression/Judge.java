@@ -385,7 +385,7 @@ final class Judge {
               .orElse(Collections.min(bars.keySet(), Comparator.comparing(bars::get))));
       exact.add("other");
     }
-    return exact;
+    return Set.copyOf(exact);
   }
 
   boolean countsInstallations(String chart) {
