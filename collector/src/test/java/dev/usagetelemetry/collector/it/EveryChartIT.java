@@ -113,14 +113,20 @@ class EveryChartIT {
     return Files.writeString(page, Page.html(product.figures(policy, today))).toUri().toString();
   }
 
-  private static void requireFirstScreen(String text, Situation situation, boolean hidesNodes) {
+  private void requireFirstScreen(String text, Situation situation, boolean hidesNodes) {
     assertThat(text.contains("a few large installations")).isEqualTo(hidesNodes);
     switch (situation) {
       case ORDINARY ->
           assertThat(text)
               .contains("Active installations", "In use")
-              .containsPattern("Version 3.0.0: \\d\\d% of the nodes on " + LAST)
-              .doesNotContain("stopped", "Far fewer");
+              .doesNotContain("stopped", "Far fewer")
+              .matches(
+                  _ ->
+                      Pattern.compile("Version 3.0.0: \\d\\d% of the nodes on " + LAST)
+                              .matcher(text)
+                              .find()
+                          == (minGroup == 1),
+                  "names the new version only on the private page");
       case AFTER_AN_OUTAGE ->
           assertThat(text)
               .contains("than usual arrived on 2026-11-26, 2026-11-25, 2026-11-24")

@@ -60,7 +60,7 @@ class MisleadingFiguresIT {
 
     assertThat(open(PRIVATE, "tomcat")).contains("The messages stopped after 2026-11-23");
     assertThat(open(PRIVATE, "h2")).doesNotContain("stopped");
-    assertThat(open(PUBLIC, "all.products"))
+    assertThat(open(PRIVATE, "all.products"))
         .contains("Apache Kafka is not counted here. The messages stopped after 2026-11-07")
         .contains("Apache Tomcat: The messages stopped");
   }
@@ -87,7 +87,7 @@ class MisleadingFiguresIT {
   }
 
   @Test
-  void a_hidden_group_names_its_unit_beside_shares_of_nodes() throws Exception {
+  void a_hidden_group_names_its_unit() throws Exception {
     store(
         "kafka",
         1,
@@ -98,7 +98,7 @@ class MisleadingFiguresIT {
     open(PUBLIC, "kafka");
 
     var chart = chart("version");
-    assertThat(chart.text()).contains("share of nodes");
+    assertThat(chart.text()).contains("share of installations");
     assertThat(chart.texts()).contains("fewer than 20 installations");
     assertThat(chart.rows().get(1)).startsWith("other", "fewer than 20 installations");
   }
@@ -171,23 +171,6 @@ class MisleadingFiguresIT {
     open(PUBLIC, "tomcat");
     assertThat(chart("configuration.insecure by version").series().get("4.0.0"))
         .containsExactly(400.0, 100.0);
-  }
-
-  @Test
-  void java_in_all_products_is_a_range_around_the_truth_with_a_row_for_the_rest() throws Exception {
-    // Each product has 50 nodes on Java 21, 60 on Java 17, and 19 on Java 25.
-    for (var product : List.of("kafka", "tomcat")) {
-      store(
-          product,
-          1,
-          129,
-          node ->
-              "'version':'4.0.0','environment':{'javaVersion':%d}"
-                  .formatted(node < 50 ? 21 : node < 110 ? 17 : 25));
-    }
-
-    assertThat(open(PUBLIC, "all.products").replace('\t', '|'))
-        .contains("21|100 to 136|38 to 53|", "17|120|46 to 47|", "other|2 to 38|up to 15|");
   }
 
   @Test

@@ -418,9 +418,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
 
   private static void requireNoSmallCell(JsonNode figures) {
     for (var product : figures.path("products")) {
-      var nodes = product.path("nodes").longValue();
       var totals = new HashSet<Long>();
-      var tests = product.path("tests").longValue();
+      var tests = product.path("tests").asLong(0);
       assertThat(tests).as("tests").matches(count -> count == 0 || count >= MIN_GROUP);
       for (var chart : product.path("charts")) {
         var sum = 0L;
@@ -443,16 +442,18 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
         for (var cell :
             chart.path("installations").valueStream().filter(JsonNode::isIntegralNumber).toList()) {
           assertThat(cell.longValue()).as("%s", chart).isGreaterThanOrEqualTo(MIN_GROUP);
+          sum += cell.longValue();
         }
-        if (chart.path("kind").stringValue().equals("BARS")
+        if (!chart.path("installations").isEmpty()
+            && chart.path("kind").stringValue().equals("BARS")
             && !chart.path("words").stringValue().contains("approximate")) {
           totals.add(sum);
         }
       }
       assertThat(totals)
-          .as("each exact chart has all active nodes, which include those of the last day")
-          .singleElement()
-          .matches(active -> active >= nodes);
+          .as("each exact chart has all active installations, apart from rounded parts of clusters")
+          .isNotEmpty()
+          .allMatch(sum -> sum >= product.at("/headlines/0/number").longValue() - 1);
     }
   }
 

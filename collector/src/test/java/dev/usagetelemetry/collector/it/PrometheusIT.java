@@ -76,7 +76,8 @@ class PrometheusIT {
               .as("%s needs no past", query)
               .isTrue();
           var series = ask(query);
-          assertThat(series).as(query).isNotEmpty();
+          // This product has ids, so its short-lived installations have no number, not even a 0.
+          assertThat(series.isEmpty()).as(query).isEqualTo(query.contains("headline=\"tests\""));
           assertThat(ask("count without (job, instance) (" + query + ") > 1")).as(query).isEmpty();
           if (panel.has("transformations")) {
             assertThat(series.valueStream().map(each -> each.at("/metric/day")).distinct())
@@ -140,8 +141,8 @@ class PrometheusIT {
                 .valueStream()
                 .map(each -> each.path("expr").stringValue())
                 .toList();
-        assertThat(ask(bars.get(0))).isEmpty();
-        assertThat(ask(bars.get(1)).at("/0/value/1").stringValue()).isEqualTo("101");
+        assertThat(ask(bars.get(1))).isEmpty();
+        assertThat(ask(bars.get(0)).at("/0/value/1").stringValue()).isEqualTo("101");
       } finally {
         prometheus.destroyForcibly().waitFor();
       }

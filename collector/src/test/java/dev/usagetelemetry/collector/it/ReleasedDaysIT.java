@@ -73,14 +73,30 @@ class ReleasedDaysIT {
     for (var product :
         JsonMapper.shared().readTree(release.resolve("figures.json")).path("products")) {
       var now = sameId(products, product);
+      var hasIds = now.path("counted").asString().equals("servers");
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
       assertThat(now.path("day")).isEqualTo(product.path("day"));
       for (var headline : product.path("headlines")) {
         var id = headline.path("id").asString();
+        if (hasIds && id.equals("tests")) {
+          continue;
+        }
         var shown = sameId(now.path("headlines"), headline);
-        var isOfIds =
-            id.equals("installations") && now.path("counted").asString().equals("servers");
-        if (isSame || isOfIds || id.equals("versions.age")) {
+        var isOfIds = id.equals("installations") && hasIds;
+        if (isOfIds) {
+          // Releases up to 1.9.0 had the short-lived installations in a second headline.
+          var tests =
+              product
+                  .path("headlines")
+                  .valueStream()
+                  .filter(each -> each.path("id").asString().equals("tests"));
+          var lasting = headline.path("number").asLong();
+          var all = lasting + tests.mapToLong(each -> each.path("number").asLong()).sum();
+          // Releases that counted other nodes also added up the short-lived ones of all days.
+          assertThat(shown.path("number").asLong())
+              .as("%s", headline)
+              .isBetween(isSame ? all : lasting, all);
+        } else if (isSame || id.equals("versions.age")) {
           assertThat(shown.path("number")).as("%s", headline).isEqualTo(headline.path("number"));
         }
       }
@@ -93,7 +109,19 @@ class ReleasedDaysIT {
                   release.getFileName().toString(),
                   product.path("id").asString(),
                   chart.path("id").asString());
-          if (isSame
+          if (hasIds && chart.path("id").asString().equals("installations")) {
+            for (var at = 0; at < chart.path("rows").size(); at++) {
+              assertThat(rows.at("/" + at + "/1").asLong(0))
+                  .as("%s, which now has the short-lived ones too", name)
+                  .isBetween(
+                      chart.at("/rows/" + at + "/1").asLong(0),
+                      product.at("/charts/0/rows/" + at + "/1").asLong(0));
+            }
+          } else if (isSame && chart.path("id").asString().equals("configuration.clusterSize")) {
+            assertThat(nodes(rows))
+                .as("%s, in finer bars", name)
+                .isEqualTo(nodes(chart.path("rows")));
+          } else if (isSame
               || !(List.of("BARS", "SHARES").contains(chart.path("kind").asString())
                   || name.equals(WRONG))) {
             // Releases up to 1.2.0 left out the days since a release that have no figure.
@@ -111,6 +139,10 @@ class ReleasedDaysIT {
         check(now, release, data, today);
       }
     }
+  }
+
+  private static long nodes(JsonNode bars) {
+    return bars.valueStream().mapToLong(row -> row.get(1).asLong()).sum();
   }
 
   private static boolean hasFigure(JsonNode row) {

@@ -45,7 +45,13 @@ record ReleasedFigures(JsonNode product, ReleasedFleet fleet) {
     if (fleet.tests() == fleet.installations(_ -> true).most()) {
       assertThat(tests).as("tests, if nothing else has reported").isZero();
     } else if (product.path("counted").asString().equals("servers")) {
-      assertThat(tests).as("tests").isEqualTo(fleet.tests());
+      assertThat(tests).as("tests, which ids make part of the installations").isZero();
+      assertThat(
+              product
+                  .at("/headlines/0/words")
+                  .asString()
+                  .contains(fleet.tests() + " of them seen on one day only"))
+          .isEqualTo(fleet.tests() > 0);
     } else {
       assertThat(tests)
           .as("tests, of which some are taken for restarts")

@@ -100,7 +100,7 @@ public final class Breakdown {
   public Proportion share(String label) {
     var count = shown.get(label);
     if (count == null || rounder.hidesNodes()) {
-      return rounder.hidden(groups.other, Rounded.exact(total));
+      return rounder.hidden(Rounded.exact(total));
     }
     // Rounded counts may not add up to the total, so their own sum can serve as the base of the
     // percentages.
@@ -120,7 +120,12 @@ public final class Breakdown {
 
   /** Returns a copy that names the groups, but has no numbers. */
   Breakdown withoutCounts() {
-    return new Breakdown(new Rounder(rounder.minGroup(), true), groups, shown, blurred, total);
+    return new Breakdown(
+        new Rounder(rounder.minGroup(), true, rounder.hasUnlinkedNodes()),
+        groups,
+        shown,
+        blurred,
+        total);
   }
 
   /**

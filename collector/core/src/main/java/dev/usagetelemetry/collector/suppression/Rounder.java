@@ -6,8 +6,10 @@ import java.util.Optional;
  * Rounds counts whose total a reader knows, so that no small group can be found by subtraction.
  *
  * @param hidesNodes whether a {@link Breakdown} may only name its groups, and not count their nodes
+ * @param hasUnlinkedNodes whether a node counts as a part of an installation, or as none. A group
+ *     that seems small may then have a node in each of many clusters
  */
-record Rounder(int minGroup, boolean hidesNodes) {
+record Rounder(int minGroup, boolean hidesNodes, boolean hasUnlinkedNodes) {
 
   /**
    * If rounding may have moved a percentage by more than this many points, a range is published
@@ -114,11 +116,11 @@ record Rounder(int minGroup, boolean hidesNodes) {
   }
 
   /**
-   * Returns the share of a small group. If it may be larger than it seems, only the whole limits
-   * it.
+   * Returns the share of a small group. Its limit is the same for all groups of a product, since it
+   * would otherwise mark the group that has the only cluster.
    */
-  Proportion hidden(Headcount small, Rounded whole) {
-    var limit = small.mayReach(minGroup) ? whole.shown() + 1 : minGroup;
+  Proportion hidden(Rounded whole) {
+    var limit = hasUnlinkedNodes ? whole.shown() + 1 : minGroup;
     return new Proportion(null, null, null, new Figure(limit), new Figure(whole.shown()));
   }
 

@@ -76,7 +76,7 @@ public final class SubtractionGuard {
   private List<Guarded> guard(List<Division> originals, boolean mayCountInstallations)
       throws SQLException {
     var minGroup = rounder.minGroup();
-    var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0, 0);
+    var all = new Headcount(overlaps.nodes(), (double) overlaps.installations(), 0);
     var guarded = new ArrayList<Guarded>();
     // Maps the index of each published chart to the multiple to which its counts are rounded, or to
     // 1 if they are left as they are.
@@ -90,7 +90,7 @@ public final class SubtractionGuard {
           hasInstallations &=
               !withInstallations.get(first.getKey()) || !isSmall(rest.installations);
           if (rest.nodes >= Math.max(step, first.getValue()) && isSmall(rest)) {
-            step = rounder.limit(new Headcount(rest.nodes, 0, 0, 0), all);
+            step = rounder.limit(new Headcount(rest.nodes, 0, 0), all);
           }
         }
       }

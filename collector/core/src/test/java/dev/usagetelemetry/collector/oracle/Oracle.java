@@ -109,9 +109,9 @@ final class Oracle {
 
   /** Returns whether ids may leave open how many clusters a group's nodes belong to. */
   boolean mayBeUnlinked() {
+    var nodes = active.all(Active.Unit.NODES);
     return world.lately(7).stream().anyMatch(each -> each.members().size() > 1)
-        && (!active.isLinked
-            || active.all(Active.Unit.NODES).least() != active.all(Active.Unit.NODES).most());
+        && (!active.isLinked || nodes.least() != nodes.most());
   }
 
   static Verdict judge(World world, Published published) {

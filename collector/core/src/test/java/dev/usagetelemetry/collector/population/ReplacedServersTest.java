@@ -205,17 +205,45 @@ class ReplacedServersTest {
     assertThat(text(figures)).contains("In use some installations", "7 days: some installations");
   }
 
-  /** Version 1.0 keeps an insecure server. That of 1.1 was replaced by a secure one. */
-  @Test
-  void a_version_shows_no_zero_if_its_replaced_server_was_insecure() throws Exception {
+  /**
+   * Server 1 stays insecure. The insecure server 0 differs from it, and was replaced by a secure
+   * one.
+   */
+  @ParameterizedTest
+  @CsvSource({"1.0, 21", "1.1, 17"})
+  void a_version_on_a_java_shows_no_zero_if_its_replaced_server_was_insecure(
+      String version, int java) throws Exception {
     IntFunction<String> withKey =
-        key -> server(key, 20, key == 1 ? VULNERABLE : FIXED, SETUP.formatted(21, key <= 1));
+        key ->
+            server(
+                key,
+                20,
+                key == 1 ? version : FIXED,
+                SETUP.formatted(key == 1 ? java : 21, key <= 1));
     store(7, 4, ago -> each(5, withKey));
     store(3, 1, ago -> each(5, at -> withKey.apply(at + 1)));
 
     assertThat(figures().inventory().versions())
-        .extracting(each -> each.version() + "=" + each.insecure())
-        .containsExactly("1.1=null", "1.0=1");
+        .extracting(each -> each.version() + " on " + each.java() + "=" + each.insecure())
+        .containsExactly("1.1 on 21=null", version + " on " + java + "=1");
+  }
+
+  /** Three newcomers report while they are off. */
+  @Test
+  void servers_that_restart_each_night_still_count_when_they_are_off_for_the_first_time()
+      throws Exception {
+    store(
+        9,
+        1,
+        ago ->
+            each(
+                8,
+                at ->
+                    at < 5
+                        ? server(at, 30 - ago, FIXED)
+                        : ago > 3 ? server(at, 0, VULNERABLE) : server(100 + at, 3 - ago, FIXED)));
+
+    assertThat(versions(figures())).containsExactly("1.1=8", "1.0=3");
   }
 
   @Test

@@ -50,14 +50,23 @@ class ClusteredProductsTest {
   }
 
   @Test
-  void five_unlinked_clusters_with_one_risky_node_each_are_fewer_than_20() throws Exception {
-    var page =
+  void the_words_for_a_hidden_group_do_not_tell_whether_the_only_cluster_is_in_it()
+      throws Exception {
+    var inside =
         new Customers(Ids.STORED_KEYS)
-            .with(5, ONE_RISKY_OF_THREE)
-            .with(45, nCopies(3, SAFE))
-            .publish(folder, 20);
+            .with(151, List.of(SAFE))
+            .with(3, List.of(RISKY))
+            .with(1, nCopies(24, RISKY));
+    var outside =
+        new Customers(Ids.STORED_KEYS)
+            .with(150, List.of(SAFE))
+            .with(4, List.of(RISKY))
+            .with(1, nCopies(24, SAFE));
 
-    assertThat(page.text()).contains("fewer than 20 installations with a known vulnerability");
+    var page = inside.publish(folder, 20);
+
+    assertThat(page.text()).contains("installations with a known vulnerability");
+    assertThat(page).isEqualTo(outside.publish(folder, 20));
   }
 
   @Test

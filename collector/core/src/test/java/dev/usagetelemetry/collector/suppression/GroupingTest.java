@@ -132,7 +132,7 @@ class GroupingTest {
   void a_point_is_within_twenty_nodes_or_a_gap_and_never_follows_the_hidden_nodes() {
     var points = new HashMap<String, Integer>();
     for (var hidden = 1; hidden < 300; hidden++) {
-      var groups = Map.of("a", servers(400 - hidden), "rare", new Headcount(hidden, 1, 1, 0));
+      var groups = Map.of("a", servers(400 - hidden), "rare", new Headcount(hidden, 1, 1));
       var point =
           new Threshold(MIN_GROUP).breakdowns(Map.of(day(1), groups)).get(day(1)).count("a");
 
@@ -160,10 +160,10 @@ class GroupingTest {
   @ValueSource(ints = {5, 20, 50})
   void a_steady_line_moves_by_at_most_one_group_whatever_the_hidden_clusters_do(int minGroup) {
     for (var clusterSize = 1; clusterSize <= 6; clusterSize++) {
-      var steady = new Headcount(4L * minGroup * clusterSize, 4L * minGroup, 4.0 * minGroup, 0);
+      var steady = new Headcount(4L * minGroup * clusterSize, 4L * minGroup, 4.0 * minGroup);
       var days = new TreeMap<LocalDate, Map<String, Headcount>>();
       for (var hidden = 1; hidden < 6 * minGroup; hidden++) {
-        days.put(day(hidden), Map.of("steady", steady, "rare", new Headcount(hidden, 1, 1, 0)));
+        days.put(day(hidden), Map.of("steady", steady, "rare", new Headcount(hidden, 1, 1)));
       }
 
       var line =
@@ -185,8 +185,7 @@ class GroupingTest {
     for (var hidden = 1; hidden < 300; hidden++) {
       var nodes = 1_000 * clusterSize + 300 - hidden;
       var groups =
-          Map.of(
-              "a", new Headcount(nodes, 1_000, 1_000, 0), "rare", new Headcount(hidden, 1, 1, 0));
+          Map.of("a", new Headcount(nodes, 1_000, 1_000), "rare", new Headcount(hidden, 1, 1));
       var point =
           new Threshold(MIN_GROUP).breakdowns(Map.of(day(1), groups)).get(day(1)).count("a");
       if (point != null) {
@@ -206,7 +205,7 @@ class GroupingTest {
     var threshold = new Threshold(MIN_GROUP);
     var days = new TreeMap<LocalDate, Map<String, Headcount>>();
     for (var day = 0; day < 2_000; day++) {
-      var customer = new Headcount(20 + random.nextInt(30), 1, 1, 0);
+      var customer = new Headcount(20 + random.nextInt(30), 1, 1);
       days.put(
           LocalDate.ofEpochDay(day),
           Map.of("a", servers(20 + random.nextInt(60)), "b", servers(300), "rare", customer));
@@ -274,8 +273,8 @@ class GroupingTest {
 
   @Test
   void oneInstallationIsASmallGroupHoweverManyNodesItHas() {
-    var customer = new Cell("a", new Headcount(200, 1, 1, 0));
-    var larger = new Cell("a", new Headcount(210, 1, 1, 0));
+    var customer = new Cell("a", new Headcount(200, 1, 1));
+    var larger = new Cell("a", new Headcount(210, 1, 1));
 
     assertThat(shown(MIN_GROUP, customer, cell("b", 430), cell("c", 500)))
         .as("its nodes cannot be told")
@@ -287,7 +286,7 @@ class GroupingTest {
   void anInstallationWithNodesInManySmallGroupsCountsOnceInOther() {
     var cells = new ArrayList<>(List.of(cell("common", 40)));
     IntStream.range(0, 25)
-        .forEach(at -> cells.add(new Cell("rare " + at, new Headcount(1, 1, 1 / 25.0, 0))));
+        .forEach(at -> cells.add(new Cell("rare " + at, new Headcount(1, 1, 1 / 25.0))));
     assertThat(breakdown(MIN_GROUP, cells.toArray(Cell[]::new)).labels()).containsExactly("common");
   }
 

@@ -7,6 +7,6 @@ public final class Headcounts {
 
   /** Returns the headcount of servers that each run alone. */
   public static Headcount servers(long count) {
-    return new Headcount(count, (double) count, (double) count, 0);
+    return new Headcount(count, (double) count, (double) count);
   }
 }

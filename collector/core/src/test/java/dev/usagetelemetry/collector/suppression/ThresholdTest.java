@@ -22,7 +22,7 @@ class ThresholdTest {
   private static final LocalDate DAY = LocalDate.of(2027, 1, 4);
 
   /** One installation of 200 nodes. */
-  private static final Headcount CUSTOMER = new Headcount(200, 1, 1, 0);
+  private static final Headcount CUSTOMER = new Headcount(200, 1, 1);
 
   private final Threshold threshold = new Threshold(20);
 
@@ -122,7 +122,7 @@ class ThresholdTest {
   @Test
   void all_but_one_customer_does_not_tell_its_nodes() {
     assertThat(threshold.proportion(servers(800), CUSTOMER, NONE))
-        .isEqualTo(threshold.proportion(servers(700), new Headcount(300, 1, 1, 0), NONE));
+        .isEqualTo(threshold.proportion(servers(700), new Headcount(300, 1, 1), NONE));
     var groups =
         threshold.partition(
             Stream.of(CUSTOMER, servers(100), servers(700))

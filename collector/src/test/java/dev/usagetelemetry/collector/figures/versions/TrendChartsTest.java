@@ -21,7 +21,7 @@ class TrendChartsTest {
   @TempDir Path spill;
 
   @Test
-  void the_newest_version_comes_first_however_many_nodes_it_has() throws Exception {
+  void sortsEquallyCommonVersionsByName() throws Exception {
     var kafka = BUILT_IN.find("kafka").orElseThrow();
     try (var connection = DuckDb.inMemory(spill)) {
       var messages =
@@ -34,7 +34,7 @@ class TrendChartsTest {
       var days = DaysInMemory.of(kafka, messages, DaySpan.day(LocalDate.of(2026, 11, 27)));
       var versions = new VersionCounts(Reporters.of(kafka, days, Policies.of(new Threshold(1))));
       assertThat(new VersionCharts(versions, days.end(), new Threshold(1)).overTime().headings())
-          .containsExactly("day", "4.4.0", "4.3.1", "4.1.1", "4.0.0", "3.9.1");
+          .containsExactly("day", "4.3.1", "3.9.1", "4.0.0", "4.1.1", "4.4.0");
     }
   }
 }

@@ -91,14 +91,15 @@ public record Census(
   }
 
   /**
-   * Returns a count of a risk, whose zero is unknown if a version has it only on replaced servers.
+   * Returns a count of a risk, whose zero is unknown if a version and its Java have it only on
+   * replaced servers.
    */
   Survey besideReplaced(Survey counted, Function<Alike, Ternary> hasRisk) {
-    Function<List<Alike>, Set<String>> versions =
+    Function<List<Alike>, Set<List<String>>> versions =
         nodes ->
             nodes.stream()
                 .filter(each -> hasRisk.apply(each) == Ternary.YES)
-                .map(Alike::version)
+                .map(each -> List.of(each.version(), each.java()))
                 .collect(toSet());
     return counted.besideReplaced(versions.apply(active), versions.apply(replaced));
   }
