@@ -96,7 +96,10 @@ final class ExposureOutputs {
             .results()
             .flatMap(part -> COUNT.matcher(part.group()).results())
             .toList();
-    assertThat(cells.isEmpty()).as("the table is missing").isEqualTo(exposure.isMissingNode());
+    var isDrawn =
+        !cells.isEmpty()
+            || PART.matcher(html).results().anyMatch(part -> part.group().contains("<td>some<"));
+    assertThat(isDrawn).as("the table is drawn").isEqualTo(!exposure.isMissingNode());
     var known =
         Stream.of("percent", "percentAtMost", "fewerThan", "shortLived")
             .flatMap(key -> exposure.findValues(key).stream())
