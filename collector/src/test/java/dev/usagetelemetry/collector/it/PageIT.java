@@ -93,7 +93,7 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
     var schema = "--schema=" + JobMq.SCHEMA;
     RunningCollector.command(
         "fleet",
-        "--nodes=1200",
+        "--nodes=1600",
         "--days=5",
         "--products=kafka,job-mq,tomcat,cassandra",
         schema,

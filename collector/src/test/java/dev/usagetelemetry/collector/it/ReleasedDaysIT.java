@@ -74,6 +74,8 @@ class ReleasedDaysIT {
         JsonMapper.shared().readTree(release.resolve("figures.json")).path("products")) {
       var now = sameId(products, product);
       var hasIds = now.path("counted").asString().equals("servers");
+      var gainsUses =
+          hasIds && product.path("headlines").findValuesAsString("id").contains("tests");
       assertThat(now.path("nodes")).isEqualTo(product.path("nodes"));
       assertThat(now.path("day")).isEqualTo(product.path("day"));
       for (var headline : product.path("headlines")) {
@@ -117,6 +119,12 @@ class ReleasedDaysIT {
                       chart.at("/rows/" + at + "/1").asLong(0),
                       product.at("/charts/0/rows/" + at + "/1").asLong(0));
             }
+          } else if (gainsUses && chart.path("id").asString().matches("(daily|uses|uses-of):.*")) {
+            var usesNow = rows.valueStream().flatMap(JsonNode::valueStream).toList();
+            var before = chart.path("rows").valueStream().flatMap(JsonNode::valueStream).toList();
+            assertThat(usesNow)
+                .as("%s, which now has the uses of short-lived installations too", name)
+                .zipSatisfy(before, ReleasedDaysIT::isSameOrMore);
           } else if (isSame && chart.path("id").asString().equals("configuration.clusterSize")) {
             assertThat(nodes(rows))
                 .as("%s, in finer bars", name)
@@ -134,10 +142,20 @@ class ReleasedDaysIT {
           }
         }
       }
-      assertThat(usesADay(now)).containsAll(usesADay(product));
+      if (!gainsUses) {
+        assertThat(usesADay(now)).containsAll(usesADay(product));
+      }
       if (!isSame) {
         check(now, release, data, today);
       }
+    }
+  }
+
+  private static void isSameOrMore(JsonNode now, JsonNode before) {
+    if (before.isNumber()) {
+      assertThat(now.asDouble()).isGreaterThanOrEqualTo(before.asDouble());
+    } else {
+      assertThat(now).isEqualTo(before);
     }
   }
 
