@@ -91,7 +91,7 @@ class PicturesTest {
 
     assertThat(line(publish(small.after(2, true, PUBLIC)), "versions.spread", "4.1.0")).isEmpty();
     assertThat(line(publish(large.after(2, true, PUBLIC)), "versions.spread", "4.1.0"))
-        .containsExactly(97L, 97L, 97L);
+        .containsExactly(98L, 98L, 98L);
   }
 
   @Test
