@@ -145,8 +145,8 @@ document.title = 'bars ' + of('version').series[0].data.map(bar => bar.itemStyle
       tab.press("Enter");
       tab.expect(SHOWN_VIEWS, "tomcat");
       tab.expect("scrollY", "0");
-      tab.load(page.toUri() + "#all.products");
-      tab.expect(SHOWN_VIEWS, "all.products");
+      tab.load(page.toUri() + "#kafka");
+      tab.expect(SHOWN_VIEWS, "kafka");
     }
   }
 

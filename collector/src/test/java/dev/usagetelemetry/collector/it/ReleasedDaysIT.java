@@ -111,7 +111,9 @@ class ReleasedDaysIT {
                   release.getFileName().toString(),
                   product.path("id").asString(),
                   chart.path("id").asString());
-          if (hasIds && chart.path("id").asString().equals("installations")) {
+          var id = chart.path("id").asString();
+          var isOfUses = id.startsWith("daily:") || (isSame && id.startsWith("uses"));
+          if (hasIds && id.equals("installations")) {
             for (var at = 0; at < chart.path("rows").size(); at++) {
               assertThat(rows.at("/" + at + "/1").asLong(0))
                   .as("%s, which now has the short-lived ones too", name)
@@ -119,13 +121,13 @@ class ReleasedDaysIT {
                       chart.at("/rows/" + at + "/1").asLong(0),
                       product.at("/charts/0/rows/" + at + "/1").asLong(0));
             }
-          } else if (gainsUses && chart.path("id").asString().matches("(daily|uses|uses-of):.*")) {
+          } else if (gainsUses && isOfUses) {
             var usesNow = rows.valueStream().flatMap(JsonNode::valueStream).toList();
             var before = chart.path("rows").valueStream().flatMap(JsonNode::valueStream).toList();
             assertThat(usesNow)
                 .as("%s, which now has the uses of short-lived installations too", name)
                 .zipSatisfy(before, ReleasedDaysIT::isSameOrMore);
-          } else if (isSame && chart.path("id").asString().equals("configuration.clusterSize")) {
+          } else if (isSame && id.equals("configuration.clusterSize")) {
             assertThat(nodes(rows))
                 .as("%s, in finer bars", name)
                 .isEqualTo(nodes(chart.path("rows")));
