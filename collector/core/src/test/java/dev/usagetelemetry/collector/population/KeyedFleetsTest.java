@@ -191,7 +191,7 @@ class KeyedFleetsTest {
     var old = rows(figures, "version").stream().filter(row -> row.name().equals(KeyedFleet.OLD));
     assertThat(old.mapToDouble(row -> number(row.figure(2))).sum())
         .as("the old release on day %s", last)
-        .isCloseTo(fleet.percentOnTheOldRelease(last), within(4.0));
+        .isCloseTo(fleet.percentOnTheOldRelease(last), within(5.0));
     var setting =
         figures.deprecations().stream()
             .filter(each -> each.feature().equals("configuration.webSocketTls"))

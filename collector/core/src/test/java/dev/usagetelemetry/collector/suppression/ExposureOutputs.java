@@ -98,7 +98,7 @@ final class ExposureOutputs {
             .toList();
     var isDrawn =
         !cells.isEmpty()
-            || PART.matcher(html).results().anyMatch(part -> part.group().contains("<td>some<"));
+            || PART.matcher(html).results().anyMatch(part -> part.group().contains("<td>some "));
     assertThat(isDrawn).as("the table is drawn").isEqualTo(!exposure.isMissingNode());
     var known =
         Stream.of("percent", "percentAtMost", "fewerThan", "shortLived")
