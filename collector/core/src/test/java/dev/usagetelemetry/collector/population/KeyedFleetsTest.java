@@ -187,7 +187,7 @@ class KeyedFleetsTest {
     assertThat(lastPoint(figures))
         .as("the line on day %s", last)
         .isCloseTo((double) fleet.running(numberOf(figures.day())), tolerance);
-    // An upgrade to a key counts up to 6% too many servers, and all of them on the old release.
+    // An upgrade to a key counts up to 7% too many servers, and all of them on the old release.
     var old = rows(figures, "version").stream().filter(row -> row.name().equals(KeyedFleet.OLD));
     assertThat(old.mapToDouble(row -> number(row.figure(2))).sum())
         .as("the old release on day %s", last)
