@@ -50,6 +50,9 @@ final class KeyedFleet {
     EACH_OF_THREE_NODES_NEW_AFTER_TWO_MONTHS,
     REDEPLOYED_ON_MONDAY_AND_THURSDAY,
     REPLACED_BY_THE_NEXT_RELEASE,
+    UPGRADE_TO_A_KEY_WITHIN_FIVE_DAYS,
+    REPLACED_WITHIN_FIVE_DAYS,
+    JOINS_ON_THE_SATURDAY_AFTER_IDS_CHANGE,
     LOST
   }
 
@@ -135,6 +138,9 @@ final class KeyedFleet {
         runs.add(new Run(at, longAgo, 24, key, _ -> 1));
         runs.add(new Run(at, 24, DAYS, random.nextLong(), _ -> 1, NEXT));
       }
+      case UPGRADE_TO_A_KEY_WITHIN_FIVE_DAYS -> replaced(at, longAgo, null);
+      case REPLACED_WITHIN_FIVE_DAYS -> replaced(at, longAgo, key);
+      case JOINS_ON_THE_SATURDAY_AFTER_IDS_CHANGE -> runs.add(new Run(at, 47, DAYS, key, _ -> 1));
       case LOST -> runs.add(new Run(at, longAgo, 24, key, _ -> 1));
     }
   }
@@ -162,6 +168,13 @@ final class KeyedFleet {
     var upgrade = release + Math.log(1 - rank) / Math.log(0.85);
     runs.add(new Run(at, start, upgrade, null, _ -> 1));
     runs.add(new Run(at, upgrade, DAYS, key, _ -> 1));
+  }
+
+  /** Replaces a server at any hour of the days 33 to 37. */
+  private void replaced(int at, double start, @Nullable Long oldKey) {
+    var time = 33 + 5 * random.nextDouble();
+    runs.add(new Run(at, start, time, oldKey, _ -> 1));
+    runs.add(new Run(at, time, DAYS, random.nextLong(), _ -> 1));
   }
 
   LocalDate day(int number) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
 
@@ -131,6 +132,38 @@ class KeyedFleetsTest {
     isExact(figures, 38);
     assertThat(figures.changes())
         .containsExactly("200 installations on a typical day, down from 300");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UPGRADE_TO_A_KEY_WITHIN_FIVE_DAYS", "REPLACED_WITHIN_FIVE_DAYS"})
+  void a_quick_rollout_is_no_growth_and_a_month_later_no_loss(Habit habit) throws Exception {
+    stored(new KeyedFleet(List.of(habit), 600), DAYS);
+
+    for (var last : List.of(38, 66)) {
+      assertThat(figuresUntil(last).changes())
+          .as("news of day %s", last)
+          .allMatch(each -> each.startsWith("Version"));
+    }
+  }
+
+  @Test
+  void a_loss_of_a_twentieth_is_news() throws Exception {
+    var habits = Stream.concat(nCopies(19, Habit.ALWAYS_ON).stream(), Stream.of(Habit.LOST));
+    stored(new KeyedFleet(habits.toList(), 30), DAYS);
+
+    assertThat(figuresUntil(38).changes())
+        .containsExactly("570 installations on a typical day, down from 600");
+  }
+
+  /** The ids change on a Thursday, so these servers have reported twice before the weekend. */
+  @Test
+  void newcomers_do_not_displace_weekday_servers_on_the_weekend_after_ids_change()
+      throws Exception {
+    var habits =
+        List.of(Habit.ALWAYS_ON, Habit.ON_WEEKDAYS, Habit.JOINS_ON_THE_SATURDAY_AFTER_IDS_CHANGE);
+    stored(new KeyedFleet(habits, 30), DAYS);
+
+    assertThat(headline(figuresUntil(CHANGE_OF_IDS + 3))).isEqualTo(90);
   }
 
   @Test
