@@ -206,6 +206,23 @@ class ReplacedServersTest {
   }
 
   /**
+   * Each of 30 clusters of three nodes had one vulnerable node. Single servers took their place.
+   */
+  @Test
+  void thirty_replaced_clusters_are_not_fewer_than_20() throws Exception {
+    var inCluster = "\"configuration\": {\"clusterSize\": 3}";
+    store(
+        7,
+        4,
+        ago ->
+            each(90, key -> server(key, 30 - ago, key % 3 == 0 ? VULNERABLE : FIXED, inCluster)));
+    store(3, 1, ago -> each(40, key -> server(100 + key, 3 - ago, FIXED)));
+
+    assertThat(text(figures(20)))
+        .contains("some other short-lived or replaced installations with a known vulnerability");
+  }
+
+  /**
    * Server 1 stays insecure. The insecure server 0 differs from it, and was replaced by a secure
    * one.
    */
@@ -305,11 +322,15 @@ class ReplacedServersTest {
   }
 
   private Figures figures() throws Exception {
+    return figures(1);
+  }
+
+  private Figures figures(int minGroup) throws Exception {
     var record = Osv.record("CVE-2026-1", "HIGH", "introduced=0 fixed=" + FIXED);
     var file = Files.writeString(folder.resolve("osv.json"), record);
     var advisories = Osv.read("job-mq", file, product.products(), _ -> {});
     return product.figures(
-        Policies.withAdvisories(Policies.of(new Threshold(1)), advisories), JobMq.TODAY);
+        Policies.withAdvisories(Policies.of(new Threshold(minGroup)), advisories), JobMq.TODAY);
   }
 
   private static List<String> headlines(Figures figures) {
