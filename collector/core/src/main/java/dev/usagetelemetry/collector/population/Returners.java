@@ -19,10 +19,11 @@ import java.util.stream.Collectors;
  *
  * @param byDay the number of returners to expect, by the number of days since the change
  * @param onlyAfterChange how many returners have not reported with their old ids in the last 7 days
+ * @param hadDailyStarts whether any old id has reported on three days, and was never up for a day
  */
-record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
+record Returners(Map<Integer, Long> byDay, long onlyAfterChange, boolean hadDailyStarts) {
 
-  static final Returners NONE = new Returners(Map.of(), 0);
+  static final Returners NONE = new Returners(Map.of(), 0, false);
 
   /**
    * The correction for changed ids ends after this many days, when nearly every long-lived
@@ -102,7 +103,9 @@ record Returners(Map<Integer, Long> byDay, long onlyAfterChange) {
         onlyAfterChange += (row.days() & restOfWeek) == 0 ? row.installations() : 0;
       }
     }
-    return new Returners(byDay, onlyAfterChange);
+    var hadDailyStarts =
+        rows.stream().anyMatch(row -> row.oldDays() == 0 && Long.bitCount(row.days()) > 2);
+    return new Returners(byDay, onlyAfterChange, hadDailyStarts);
   }
 
   /**
