@@ -24,14 +24,14 @@ class LedgerDamageTest extends LedgerFixture {
       quoteCharacter = '~',
       textBlock =
           """
-          # line | replaced  | by    | the only fault                                          | marked entries
-          4      | 500       | 501   | line 4 does not match the hash that line 5 has of it    | 3
-          3      | "message" | ~"m~  | line 3 is not valid JSON                                |
-          3      | }$        | ~~    | line 3 is not a complete entry, and entry 3 is missing  |
-          3      | ^.{20}    | ~~    | line 3 is not a line of a ledger                        |
-          3      | "n":3     | "n":9 | line 3 has entry 9, but follows entry 2                 |
-          1      | .+        | ~~    | line 1 is empty                                         |
-          6      | .+        | ~~    | line 6 is empty                                         |
+          # line | replaced   | by         | the only fault                                         | marked entries
+          4      | status 500 | status 501 | line 4 does not match the hash that line 5 has of it   | 3
+          3      | "message"  | ~"m~       | line 3 is not valid JSON                               |
+          3      | }$         | ~~         | line 3 is not a complete entry, and entry 3 is missing |
+          3      | ^.{20}     | ~~         | line 3 is not a line of a ledger                       |
+          3      | "n":3      | "n":9      | line 3 has entry 9, but follows entry 2                |
+          1      | .+         | ~~         | line 1 is empty                                        |
+          6      | .+         | ~~         | line 6 is empty                                        |
           """)
   void names_the_damaged_line_and_marks_no_other_entry(
       int line, String replaced, String by, String fault, @Nullable String marked)
