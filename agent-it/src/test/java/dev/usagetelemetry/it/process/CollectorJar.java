@@ -19,7 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs the built collector on a free port of this machine. */
 public final class CollectorJar implements AutoCloseable {
 
-  private static final String LISTENING = "Listening on ";
+  /** What follows the URL in "Listening on URL, for ...", a line that is written in pieces. */
+  private static final String END_OF_THE_URL = "/, for ";
 
   private static final Pattern PASSWORD =
       Pattern.compile("password until the next start is (\\S+)");
@@ -37,7 +38,7 @@ public final class CollectorJar implements AutoCloseable {
   public static CollectorJar start(Path directory, String... options) throws IOException {
     // Shows even a fleet of a few nodes.
     return started(
-        LISTENING,
+        END_OF_THE_URL,
         directory,
         words(options, "run", "--port=0", "--min-group=1", "--data", messages(directory)));
   }
@@ -51,7 +52,7 @@ public final class CollectorJar implements AutoCloseable {
   public static CollectorJar startIntake(Path directory, int port, String topic, String... options)
       throws IOException {
     return started(
-        LISTENING,
+        END_OF_THE_URL,
         directory,
         words(options, "intake", "--port=" + port, "--per-address=0", "--to", topic));
   }
@@ -68,7 +69,7 @@ public final class CollectorJar implements AutoCloseable {
   /** Starts a {@link #command} that has a port; returns when it listens. */
   public static CollectorJar listening(JavaCommand command, Path directory) throws IOException {
     var process = command.start();
-    process.awaitOnConsole(LISTENING);
+    process.awaitOnConsole(END_OF_THE_URL);
     return new CollectorJar(process, directory);
   }
 
@@ -97,7 +98,7 @@ public final class CollectorJar implements AutoCloseable {
 
   /** The URL that takes messages and shows the page. */
   public String url() {
-    return process.out().replaceAll("(?s).*" + LISTENING + "(\\S+/),.*", "$1");
+    return process.out().replaceAll("(?s).*Listening on (\\S+/),.*", "$1");
   }
 
   /** Returns when this many messages are stored. Reads the metrics, since the page is cached. */
